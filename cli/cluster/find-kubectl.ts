@@ -1,6 +1,6 @@
 /**
  * Finds the user's kubectl. The checked repository is untrusted, and `npx` or direnv may have put one of its folders on the PATH, so
- * neither kubectl nor the login plugins that it starts may come from there.
+ * neither kubectl nor a login plugin is looked up there. A kubeconfig that names a plugin by its path is the user's own choice.
  */
 import { accessSync, constants, existsSync, realpathSync, statSync } from 'node:fs'
 import { delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
@@ -48,7 +48,8 @@ function isProgram(path: string): boolean {
 const variableName = (env: NodeJS.ProcessEnv, name: string): string =>
   (process.platform === 'win32' && Object.keys(env).find((key) => key.toUpperCase() === name)) || name
 
-const entriesOf = (list = ''): readonly string[] => list.split(delimiter).filter(Boolean)
+/** The entries of a variable such as PATH or KUBECONFIG. */
+export const entriesOf = (list = ''): readonly string[] => list.split(delimiter).filter(Boolean)
 
 /** `env` is that of a `KubectlProgram`, whose PATH has only trusted folders. */
 export function findOnPath(name: string, env: NodeJS.ProcessEnv): string | undefined {

@@ -7,15 +7,15 @@ import { isIPv6 } from 'node:net'
 import { isMap, type JsonObject, jsonAtPath, jsonListAt, jsonTextAt } from '../../engine/std/json-value.ts'
 import { UsageError } from '../command.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
-import { failureText, LOCAL_COMMAND, parsedOutput, run } from './run-program.ts'
+import { failureText, LOCAL_COMMAND, type Outcome, parsedOutput, run } from './run-program.ts'
 
 /** Names the cluster of the Pod that kubefold runs in, unless the kubeconfig has a context of this name. */
 const IN_CLUSTER = 'in-cluster'
 
-/** @internal Tests move it. */
+/** @internal Tests point it at a folder of their own. */
 export const SERVICE_ACCOUNT = { folder: '/var/run/secrets/kubernetes.io/serviceaccount' }
 
-/** It must come from the command line, and never from a checked file. */
+/** The context that the user has asked for. It must come from the command line, and never from a checked file. */
 export interface ContextChoice {
   /** Default: the current context. */
   readonly context?: string | undefined
@@ -31,6 +31,8 @@ export interface Context {
   /** This and `user` are written as in a kubeconfig. They may have keys and tokens, so they must never be shown. */
   readonly cluster: JsonObject
   readonly user: JsonObject
+  /** False if kubectl could not read a file that `cluster` or `user` names. Their secrets are then left out. */
+  readonly hasWholeEntries: boolean
   readonly userName: string
   readonly isServiceAccount: boolean
 }
@@ -56,12 +58,13 @@ function serviceAccountContext({ env }: KubectlProgram, flags: readonly string[]
       'certificate-authority': fileOf('ca.crt'),
     },
     user: { tokenFile: fileOf('token') },
+    hasWholeEntries: true,
     userName: '',
     isServiceAccount: true,
   }
 }
 
-/** A broken kubeconfig, or a current context, must not lead to the cluster of the Pod. */
+/** The Pod's cluster is used only if the kubeconfig loads and has no current context. Otherwise the user has meant another cluster. */
 async function hasNoCurrentContext(program: KubectlProgram, flags: readonly string[]): Promise<boolean> {
   const view = parsedOutput(await run(program, ['config', 'view', ...flags, '--output=json'], LOCAL_COMMAND))
   return view !== undefined && !jsonTextAt(view, 'current-context')
@@ -71,8 +74,15 @@ async function hasNoCurrentContext(program: KubectlProgram, flags: readonly stri
 export async function findContext(program: KubectlProgram, { context, kubeconfig }: ContextChoice): Promise<Context> {
   const fileFlags = kubeconfig === undefined ? [] : [`--kubeconfig=${kubeconfig}`]
   const contextFlags = context === undefined ? [] : [`--context=${context}`]
-  const command = ['config', 'view', '--minify', ...contextFlags, ...fileFlags, '--flatten', '--output=json']
-  const outcome = await run(program, command, LOCAL_COMMAND)
+  const viewWith = (...flags: readonly string[]): Promise<Outcome> =>
+    run(
+      program,
+      ['config', 'view', '--minify', ...contextFlags, ...fileFlags, ...flags, '--output=json'],
+      LOCAL_COMMAND,
+    )
+  const flattened = await viewWith('--flatten')
+  // `--flatten` reads every file that the context names, even one that kubectl would not need to connect.
+  const outcome = flattened.isOk ? flattened : await viewWith()
   const inPod = serviceAccountContext(program, fileFlags)
   if (!outcome.isOk) {
     if (inPod && (context ?? IN_CLUSTER) === IN_CLUSTER && (await hasNoCurrentContext(program, fileFlags))) return inPod
@@ -91,5 +101,14 @@ export async function findContext(program: KubectlProgram, { context, kubeconfig
   // In a Pod, a context may set only the namespace.
   if (inPod && view && !cluster.server) return { ...inPod, name, flags, namespace: namespace || inPod.namespace }
   const user = entryOf(view, 'user')
-  return { name, namespace: namespace || 'default', flags, cluster, user, userName, isServiceAccount: false }
+  return {
+    name,
+    namespace: namespace || 'default',
+    flags,
+    cluster,
+    user,
+    hasWholeEntries: flattened.isOk,
+    userName,
+    isServiceAccount: false,
+  }
 }

@@ -4,11 +4,11 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { type JsonObject, jsonAtPath, jsonListAt, jsonTextAt } from '../../engine/std/json-value.ts'
 import { UsageError } from '../command.ts'
 import { printable } from '../printable.ts'
-import { findOnPath, type KubectlProgram } from './find-kubectl.ts'
+import { entriesOf, findOnPath, type KubectlProgram } from './find-kubectl.ts'
 import type { Context } from './kubeconfig.ts'
 import { failureText, LOCAL_COMMAND, type Outcome, parsedOutput, run } from './run-program.ts'
 
@@ -18,11 +18,10 @@ const CREDENTIAL_VARIABLE = 'KUBEFOLD_EXEC_CREDENTIAL'
 const STATIC_CREDENTIALS = ['token', 'tokenFile', 'username', 'client-certificate', 'client-certificate-data']
 
 export interface Login {
-  /** The entries of a kubeconfig in which the plugin is replaced by one that repeats the credential. They do not contain it. */
-  readonly cluster: JsonObject
+  /** The user for a temporary kubeconfig. Its plugin only prints the credential, which it reads from a variable. */
   readonly user: JsonObject
-  /** The variables that kubectl needs with that kubeconfig, or the outcome of the plugin if it has failed to renew the credential. */
-  readonly variables: () => Promise<{ readonly env: NodeJS.ProcessEnv } | Outcome>
+  /** Calls `send` with that variable. Returns the outcome of the user's plugin instead if it has failed to renew the credential. */
+  readonly withCredential: (send: (variables: NodeJS.ProcessEnv) => Promise<Outcome>) => Promise<Outcome>
 }
 
 export interface LoginRequest {
@@ -44,6 +43,7 @@ function hasPluginPolicy(kubectl: KubectlProgram): boolean {
 }
 
 function usesPlugin({ cluster, user }: Context): boolean {
+  // kubectl sends no credential over plain HTTP, and runs no plugin then.
   const isEncrypted = !jsonTextAt(cluster, 'server').startsWith('http://')
   return Boolean(user.exec) && isEncrypted && !STATIC_CREDENTIALS.some((field) => user[field])
 }
@@ -53,7 +53,7 @@ async function commandOf(kubectl: KubectlProgram, { context, kubeconfig }: Login
   const command = jsonTextAt(context.user, 'exec', 'command')
   if (isAbsolute(command)) return command
   if (basename(command) === command) return findOnPath(command, kubectl.env)
-  const listed = kubectl.env.KUBECONFIG?.split(delimiter).filter(Boolean) ?? []
+  const listed = entriesOf(kubectl.env.KUBECONFIG)
   const defaultFiles = listed.length > 0 ? listed : [join(kubeFolderOf(kubectl), 'config')]
   const files = kubeconfig === undefined ? defaultFiles : [kubeconfig]
   if (files.length === 1) return resolve(dirname(files[0]!), command)
@@ -76,17 +76,42 @@ function execInfoOf(exec: JsonObject, cluster: JsonObject, interactive: boolean)
   return JSON.stringify({ kind: 'ExecCredential', apiVersion: exec.apiVersion, spec })
 }
 
-/** kubectl validates the rest of the credential. */
-const hasCredential = (outcome: Outcome): boolean => outcome.isOk && parsedOutput(outcome) !== undefined
+/** kubectl validates the credential, which may be JSON or YAML. */
+const hasCredential = ({ isOk, stdout }: Outcome): boolean => isOk && stdout.trim() !== ''
 
 const hasExpired = (outcome: Outcome): boolean =>
   Date.parse(jsonTextAt(parsedOutput(outcome), 'status', 'expirationTimestamp')) <= Date.now()
 
-/** Other users can read the arguments of a process, but not its environment. */
-const repeatingPlugin = ({ apiVersion = '' }: JsonObject): JsonObject => ({
+/** kubectl prints one of these for the status 401. */
+const isUnauthorized = ({ stderr }: Outcome): boolean => /You must be logged in|\(Unauthorized\)/.test(stderr)
+
+/** Sends each request with the latest credential. It runs the plugin again if that credential has expired, or if the server has revoked it. */
+function renewingCredential(first: Outcome, runPlugin: () => Promise<Outcome>): Login['withCredential'] {
+  let latest = Promise.resolve(first)
+  const accepted = new Set<Outcome>()
+  const revoked = new Set<Outcome>()
+  return async (send) => {
+    const known = latest
+    const previous = await known
+    const needsRenewal = !hasCredential(previous) || hasExpired(previous) || revoked.has(previous)
+    // Of the requests that find this, only the first runs the plugin.
+    if (needsRenewal && latest === known) latest = runPlugin()
+    const credential = await latest
+    if (!hasCredential(credential)) return { ...credential, isOk: false }
+    const outcome = await send({ [CREDENTIAL_VARIABLE]: credential.stdout })
+    if (outcome.isOk) accepted.add(credential)
+    // A credential that has never worked would only be replaced by another such one.
+    else if (isUnauthorized(outcome) && accepted.has(credential)) revoked.add(credential)
+    return outcome
+  }
+}
+
+/** A plugin that prints the credential from a variable. Other users can read the arguments of a process, but not its environment. */
+const printingPlugin = ({ apiVersion = '' }: JsonObject): JsonObject => ({
   apiVersion,
   command: process.execPath,
   args: ['--print', `process.env.${CREDENTIAL_VARIABLE}`],
+  // The user's options, such as `--require`, could print something else too.
   env: [{ name: 'NODE_OPTIONS', value: '' }],
   interactiveMode: 'Never',
 })
@@ -97,7 +122,7 @@ const repeatingPlugin = ({ apiVersion = '' }: JsonObject): JsonObject => ({
  */
 export async function logIn(kubectl: KubectlProgram, request: LoginRequest): Promise<Login | undefined> {
   const { context, timeoutMs } = request
-  if (!usesPlugin(context) || hasPluginPolicy(kubectl)) return undefined
+  if (!context.hasWholeEntries || !usesPlugin(context) || hasPluginPolicy(kubectl)) return undefined
   const exec = context.user.exec as JsonObject
   const interactive = exec.interactiveMode !== 'Never' && Boolean(process.stdin.isTTY)
   if (exec.interactiveMode === 'Always' && !interactive) return undefined
@@ -110,20 +135,15 @@ export async function logIn(kubectl: KubectlProgram, request: LoginRequest): Pro
   const options = { ...LOCAL_COMMAND, timeoutMs, mayPrompt: true, ignoresInput: !interactive }
   const plugin = { path, env, cwd: kubectl.cwd }
   const runPlugin = (): Promise<Outcome> => run(plugin, jsonListAt(exec, 'args').map(String), options)
-  let latest = runPlugin()
-  const first = await latest
+  const first = await runPlugin()
   if (first.endedBy === 'not-started') return undefined
   if (!hasCredential(first))
     throw new UsageError(
       `cannot log in to the cluster of context "${context.name}" with "${printable(path)}": ${failureText(first, 'the login plugin')}. Make \`kubectl version\` work with this context first`,
     )
-  const variables: Login['variables'] = async () => {
-    const known = latest
-    // Of the requests that find the credential expired, only the first renews it.
-    if (hasExpired(await known) && latest === known) latest = runPlugin()
-    const outcome = await latest
-    return hasCredential(outcome) ? { env: { [CREDENTIAL_VARIABLE]: outcome.stdout } } : { ...outcome, isOk: false }
-  }
   const impersonation = Object.entries(user).filter(([field]) => /^as(-|$)/.test(field))
-  return { cluster, user: { ...Object.fromEntries(impersonation), exec: repeatingPlugin(exec) }, variables }
+  return {
+    user: { ...Object.fromEntries(impersonation), exec: printingPlugin(exec) },
+    withCredential: renewingCredential(first, runPlugin),
+  }
 }

@@ -27,11 +27,11 @@ export interface RunOptions {
   readonly maxBytes: number
   /** If there is a terminal, the user sees the standard error of the program, and can answer it. */
   readonly mayPrompt?: boolean
-  /** The program only tells the user what to do, such as to open a URL. */
+  /** It gets no standard input, even if there is a terminal. The user still sees what it says, such as a URL to open. */
   readonly ignoresInput?: boolean
 }
 
-/** For a command that only reads the kubeconfig. */
+/** The limits for a program that does not read the cluster, and so prints little. */
 export const LOCAL_COMMAND: RunOptions = { timeoutMs: 60_000, maxBytes: 16 * 2 ** 20 }
 
 function start({ path, env, cwd }: KubectlProgram, args: readonly string[], options: RunOptions): Promise<Outcome> {

@@ -1,4 +1,4 @@
-/** The temporary files and folders of a fetch. They are removed when it is interrupted, or by the next fetch if it was killed. */
+/** The temporary files and folders of a fetch, or of a connection to a cluster. They are removed when it is interrupted, or by the next one if it was killed. */
 import type { ChildProcess } from 'node:child_process'
 import { createHash, randomUUID } from 'node:crypto'
 import { lstatSync, mkdirSync, readdirSync, readlinkSync, rmSync } from 'node:fs'
@@ -84,7 +84,8 @@ function onSignal(signal: NodeJS.Signals): void {
   raiseAgain(signal)
 }
 
-export async function withTemporaryFolder<Result>(use: (folder: TemporaryFolder) => Promise<Result>): Promise<Result> {
+/** The caller must call `remove`, unless the process ends first. */
+export function createTemporaryFolder(): { readonly folder: TemporaryFolder; readonly remove: () => void } {
   const folder: TemporaryFolder = { path: join(tmpdir(), temporaryName()), writers: new Set() }
   if (inUse.size === 0) {
     for (const signal of ENDING_SIGNALS) process.on(signal, onSignal)
@@ -93,8 +94,18 @@ export async function withTemporaryFolder<Result>(use: (folder: TemporaryFolder)
   inUse.add(folder)
   try {
     mkdirSync(folder.path, { mode: 0o700 })
+  } catch (error) {
+    release(folder)
+    throw error
+  }
+  return { folder, remove: () => release(folder) }
+}
+
+export async function withTemporaryFolder<Result>(use: (folder: TemporaryFolder) => Promise<Result>): Promise<Result> {
+  const { folder, remove } = createTemporaryFolder()
+  try {
     return await use(folder)
   } finally {
-    release(folder)
+    remove()
   }
 }

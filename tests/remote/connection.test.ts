@@ -50,6 +50,8 @@ let gateway: string
 let requested: string[]
 let impersonated: Set<string>
 let hanging: string | undefined
+/** The number of requests that the gateway is still to answer with 401. */
+let refusals: number
 
 async function listen(server) {
   servers.push(server)
@@ -57,12 +59,14 @@ async function listen(server) {
   return `127.0.0.1:${server.address().port}`
 }
 
-/** Like Rancher, it serves the cluster below a path. */
+/** Like Rancher, it serves the cluster below a path, and has a login of its own. */
 function forward({ url, headers }, response) {
   requested.push(url)
   impersonated.add(`${headers['impersonate-user']} in ${headers['impersonate-group']}`)
   if (!url.startsWith(`${PREFIX}/`)) return response.writeHead(404).end()
+  if (refusals-- > 0) return response.writeHead(401).end()
   if (hanging && url.includes(hanging)) return
+  if (headers.authorization === `Basic ${btoa('bob:secret')}`) headers.authorization = `Bearer ${ADMIN.token}`
   const options = { headers, ca: read('cert.pem'), servername: 'localhost' }
   request(direct + url.slice(PREFIX.length), options, (answer) =>
     answer.pipe(response.writeHead(answer.statusCode, answer.headers)),
@@ -131,6 +135,7 @@ beforeEach(() => {
   requested = []
   impersonated = new Set()
   hanging = undefined
+  refusals = 0
   writeFiles(home, { logins: '', empty: '' })
   vi.stubEnv('HOME', home)
   vi.stubEnv('TMPDIR', inHome('tmp'))
@@ -217,6 +222,37 @@ test('a relative command starts at the file that defines the user', async () => 
 test('an expired credential is renewed', async () => {
   expect(await namespaceSeenBy(pluginUser({ ...ADMIN, expirationTimestamp: '2020-01-01T00:00:00Z' }))).toBe('shop')
   expect(logins().length).toBeGreaterThan(1)
+})
+
+/** The plugin runs `script` with the number of its run in `$n`, and then prints a credential in YAML. */
+function scriptedUser(script) {
+  const credential = 'apiVersion: client.authentication.k8s.io/v1\nkind: ExecCredential\nstatus: {token: admin-token}'
+  const lines = `echo run >> "$1"; n=$(wc -l < "$1"); ${script}; printf '${credential}'`
+  return pluginUser(ADMIN, { command: 'sh', args: ['-c', lines, 'sh', inHome('logins')] })
+}
+
+test('a credential that the server revokes is renewed, also after one renewal has failed', async () => {
+  const client = await clientFor(kubeconfigWith(scriptedUser('[ $n != 2 ] || exit 1')))
+  refusals = 1
+  const answers = [await client.get(NAMESPACE), await client.get(NAMESPACE)]
+  client.close()
+  expect(answers).toMatchObject(['failed', { metadata: { name: 'shop' } }])
+  expect(logins()).toHaveLength(3)
+})
+
+test('a plugin logs in although no temporary file can be written', async () => {
+  vi.stubEnv('TMPDIR', inHome('empty'))
+  expect(await namespaceSeenBy(pluginUser(ADMIN))).toBe('shop')
+})
+
+test.each([
+  ['names a key that it does not need', () => [{ ...ADMIN, 'client-key': 'gone.pem' }, {}]],
+  [
+    'has a login and a path in its URL',
+    () => [{ token: 'unused' }, { server: gateway.replace('//', '//bob:secret@') + PREFIX }],
+  ],
+])('a kubeconfig that %s works', async (_title, entriesOf) => {
+  expect(await namespaceSeenBy(...entriesOf())).toBe('shop')
 })
 
 test('a plugin that fails runs once, and one that is missing is explained by kubectl', async () => {
