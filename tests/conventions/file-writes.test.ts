@@ -20,7 +20,6 @@ const writesFiles = (source: string): boolean =>
 /** What each of these writes instead. */
 const EXCEPTIONS = {
   'cli/cache/entries.ts': 'a cache',
-  'cli/cluster/connection.ts': 'a temporary kubeconfig, in a new folder',
   'cli/disk/destination.ts': 'a part of writeFiles',
   'cli/disk/staged-write.ts': 'a part of writeFiles',
   'cli/disk/write-files.ts': 'writeFiles itself',
