@@ -25,9 +25,6 @@ interface ValidatedInputs {
   readonly findings: readonly Finding[]
 }
 
-/** Takes the place of the usage error with which a run ends if a path in `spec.manifests` cannot be used. */
-class UnusablePath extends Error {}
-
 const unreadInputNote = ({ place }: FindingLocation, problem: string): Finding =>
   createFinding(checkNotRunRule, { place }, { type: 'unread-input', problem })
 
@@ -41,8 +38,11 @@ function asNoteIfFileIsMissing(finding: Finding): Finding {
 
 /** The controllers of a Check are not required, because only a simulation would run them. */
 function validateInputs(files: FileTree, found: FoundCheck, check: CheckFile, flags: CheckFlags): ValidatedInputs {
+  // A run ends with a usage error if a path in `spec.manifests` cannot be used. Here, only the reading of this Check's inputs ends.
+  let rejection: Error | undefined
   const reject = (message: string): never => {
-    throw new UnusablePath(message)
+    rejection = new Error(message)
+    throw rejection
   }
   const options = { ...checkOptionsOf({ ...files, reject }, found, flags), validatesVary: true }
   try {
@@ -51,9 +51,9 @@ function validateInputs(files: FileTree, found: FoundCheck, check: CheckFile, fl
     const isReported = (finding: Finding): boolean => isError(finding) || !inputs.findings.includes(finding)
     return { inputs, findings: inputFindingsOf(check, inputs, options).filter(isReported).map(asNoteIfFileIsMissing) }
   } catch (thrown) {
-    if (!(thrown instanceof UnusablePath)) throw thrown
+    if (!rejection || thrown !== rejection) throw thrown
     const location = locatorFor(found.manifest)(['spec', 'manifests'])
-    return { inputs: undefined, findings: [unreadInputNote(location, thrown.message)] }
+    return { inputs: undefined, findings: [unreadInputNote(location, rejection.message)] }
   }
 }
 
