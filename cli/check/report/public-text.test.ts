@@ -98,6 +98,12 @@ spec:
     expect(text).toContain(`url: 'http://web${shown}'`)
   })
 
+  test('a host that is the value of a Secret is masked', async () => {
+    const { text, all } = await outputsFor(check('http://sunshine/'))
+    expect(text).toContain('[invalid-check]')
+    expect(all).not.toContain('sunshine')
+  })
+
   test('a word from a Secret in its path is masked', async () => {
     expect((await outputsFor(check('http://wbe/a/sunshine.json'))).all).not.toContain('sunshine')
   })

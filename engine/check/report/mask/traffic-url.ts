@@ -9,12 +9,17 @@ import { MASK, type Secrets } from '../../model/secrets.ts'
 /** `orders`, `v2`, `42`, or nothing. */
 const PLAIN_WORD = /^(?:[a-z]{1,12}|v?\d{1,3})?$/
 
+const wordsIn = (text: string): readonly string[] => text.split(/[._-]/)
+
+/** A short secret is found only where it stands by itself, so each word is tested too. */
+const hasNoSecret = (text: string, secrets: Secrets): boolean =>
+  [text, ...wordsIn(text)].every((part) => secrets.mask(part) === part)
+
 function shownPath(path: string, secrets: Secrets): string {
   const segments = path.split('/')
-  const isPublic = (text: string): boolean => secrets.mask(text) === text
   const isPlain = (segment: string, index: number): boolean =>
-    isPublic(segment) &&
-    segment.split(/[._-]/).every((word) => PLAIN_WORD.test(word) && isPublic(word)) &&
+    hasNoSecret(segment, secrets) &&
+    wordsIn(segment).every((word) => PLAIN_WORD.test(word)) &&
     !isCredentialKey(segments[index - 1] ?? '')
   return segments.map((segment, index) => (isPlain(segment, index) ? segment : MASK)).join('/')
 }
@@ -23,7 +28,8 @@ function shownPath(path: string, secrets: Secrets): string {
 export function shownUrl(text: string, isAboutPath: boolean, secrets: Secrets): string | undefined {
   const url = parseUrl(text)
   // A password may contain `/` or `?`, so with an `@` anywhere, what looks like the host and the port may be a user and a password.
-  if (!url || text.includes('@') || !/^[\w.-]+$/.test(url.host) || secrets.mask(text) !== text) return undefined
+  if (!url || text.includes('@') || !/^[\w.-]+$/.test(url.host)) return undefined
+  if (secrets.mask(text) !== text || !hasNoSecret(url.host, secrets)) return undefined
   const origin = `${url.isSecure ? 'https' : 'http'}://${url.authority}`
   if (!text.startsWith(origin)) return undefined
   const rest = text.slice(origin.length)
