@@ -5,6 +5,7 @@ import { outputsOf } from '../../../../tests/helpers/report-outputs.ts'
 import { loadAudit } from '../../audit.ts'
 import { DEFAULT_CONFIG } from '../../model/config.ts'
 import { memoryFiles } from '../../model/file-tree.ts'
+import { isMeantAsCheck } from '../../model/own-documents.ts'
 import { mutateSources } from '../../mutate.ts'
 import { renderSources } from '../../render.ts'
 import { examinationsOf } from '../../risks/examinations.ts'
@@ -55,6 +56,9 @@ describe('the type of a document', () => {
     'apiVersion: mirror/v1\nkind: Config\nimages: [nginx]',
     'apiVersion: v1\nkind: Config\ncluster: {name: prod}',
     'apiVersion: kubehold/v1\nkind: Rule',
+    'apiVersion: kubehold/v1\nkind: Figure\ntitle: Sales',
+    'apiVersion: kubehold/v1\nkind: Promise\ntitle: Sales',
+    'kind: Check\nspec: fast',
     'kind: config\nvariables: {a: b}',
     'kind: figure\ntitle: Sales\nfile: sales.png',
     'kind: Check\nspec: {expect: 200}',
@@ -75,6 +79,20 @@ test.each([MISTYPED, 'apiVersion: kubefold/v1\nKind: Check\nspec: {a: [', 'apiVe
     expect(report.applications.map(({ name }) => name)).toEqual(['app'])
   },
 )
+
+test.each([
+  ['kubfold/v1', 'Check', true],
+  ['kubfold/v1', 'Config', false],
+  ['mirror/v1', 'Check', false],
+  ['kubefold.example.com/v1', 'Check', false],
+])('a text that does not parse, with %s and %s, is meant as a Check: %s', (apiVersion, kind, expected) => {
+  expect(isMeantAsCheck(apiVersion, kind, true)).toBe(expected)
+})
+
+test('a Check of a similar group, with other fields, is an unknown kind of that group', async () => {
+  const own = 'apiVersion: kubehold/v1\nkind: Check\nmetadata: {name: a}\nspec: {url: a}'
+  expect(await unknownKinds({ 'app.yaml': APP, 'own.yaml': own })).toMatch(/warning: .* no kind "Check" in kubehold/)
+})
 
 describe('the location of a document', () => {
   const misspeltGroup = CHECK.replace('kubefold', 'Kubfold')
