@@ -19,7 +19,7 @@ import { withScenarioGaps } from './format-3.ts'
 import { withRulesAndCauses } from './format-5.ts'
 import { withDoubtsForFlags } from './format-13.ts'
 
-export const SHARD_FORMAT = 21
+export const SHARD_FORMAT = 22
 
 /** Format 2 only adds optional fields, so format 1 is migrated in the same way. */
 function toFormat3(file: Partial<ShardFile>): Partial<ShardFile> {
@@ -118,6 +118,10 @@ const toFormat20 = withOtherExperiments(20)
 /** Format 21 tells a workload that survived an experiment from one that it could not have harmed. */
 const toFormat21 = withOtherExperiments(21)
 
+/** Format 22 marks a finding that another value of a guess would remove. Without the mark, the Config's severity applies, as in format 21. */
+const toFormat22 = (file: Partial<ShardFile>): Partial<ShardFile> =>
+  file.kubefoldShard === 21 ? { ...file, kubefoldShard: 22 } : file
+
 const MIGRATIONS = [
   toFormat3,
   toFormat4,
@@ -138,6 +142,7 @@ const MIGRATIONS = [
   toFormat19,
   toFormat20,
   toFormat21,
+  toFormat22,
 ]
 
 export const SHARD_START = '{"kubefoldShard":'

@@ -234,3 +234,17 @@ test('shards of format 20 no longer claim that an assumed load was survived', as
   const { table } = await mergeFixture('shards-20-risks.jsonl', { 'app.yaml': fixture('shards-20-app.yaml') })
   expect(table[0].cells.load).toMatchObject({ verdict: 'not-tested', reason: expect.stringContaining('real load') })
 })
+
+test('the limit in shards of format 21 is tried with every ordinary program', async () => {
+  const { checks } = await mergeFixture('shards-21-limit.jsonl', { 'check.yaml': fixture('shards-21-check.yaml') })
+  expect(checks[0].limit.programTrials).toContainEqual({ value: 20, verdict: 'held', onlyIf: ['web starts at once'] })
+})
+
+test('shards of format 22 keep the Config from making a guess an error', async () => {
+  const { code, findings } = await mergeFixture('shards-22.jsonl', {
+    'app.yaml': fixture('shards-22-app.yaml'),
+    'kubefold.yaml': 'severity: {unknown-service-address: error}\n',
+  })
+  expect(code).toBe(0)
+  expect(findings).toContainEqual(expect.objectContaining({ rule: 'unknown-service-address', severity: 'warning' }))
+})
