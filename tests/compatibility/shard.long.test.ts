@@ -246,5 +246,5 @@ test('shards of format 22 keep the Config from making a guess an error', async (
     'kubefold.yaml': 'severity: {unknown-service-address: error}\n',
   })
   expect(code).toBe(0)
-  expect(findings).toContainEqual(expect.objectContaining({ rule: 'unknown-service-address', severity: 'warning' }))
+  expect(findings).toContainEqual(expect.objectContaining({ ruleName: 'unknown-service-address', severity: 'warning' }))
 })
