@@ -17,7 +17,7 @@ import { type CheckFile, conditionsOf } from '../file/check-file.ts'
 import { indexAfterSteps, type LaterVersion, laterVersionsOf } from './calls/later-versions.ts'
 import { initMembersOf, keyOfMember, type Member, membersOf } from './calls/members.ts'
 import type { NamedCall } from './calls/named-calls.ts'
-import { probePathsOf } from './calls/request-paths.ts'
+import { probeCommandsOf, probePathsOf } from './calls/request-paths.ts'
 import { answersWorkload } from './calls/route-tests.ts'
 import { type InferredCalls, inferredCallsOf, type TriedCall } from './calls/tried-calls.ts'
 import { shortNameOf } from './short-name.ts'
@@ -89,10 +89,8 @@ function sidecarOf({ host, port, callees: [callee] }: NamedCall): CallCircumstan
   return { sidecar: { container: callee!.spec.name, port } }
 }
 
-function probedHostOf({ from: { spec }, host }: NamedCall): CallCircumstances {
-  const commands = [spec.livenessProbe, spec.readinessProbe, spec.startupProbe].map(
-    (probe) => probe?.exec?.command ?? [],
-  )
+function probedHostOf({ from, host }: NamedCall): CallCircumstances {
+  const commands = probeCommandsOf(from)
   return host !== 'localhost' && commands.some((command) => namesHost(command, host)) ? { probedHost: host } : {}
 }
 

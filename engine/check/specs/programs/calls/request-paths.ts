@@ -9,9 +9,13 @@ import { pathsWithCalls } from '../../../model/ordinary-program.ts'
 import { probedPathsOf } from '../../../rules/images/application-containers.ts'
 import type { Member } from './members.ts'
 
-export function probePathsOf({ spec }: Member): readonly string[] {
-  const commands = [spec.livenessProbe, spec.readinessProbe, spec.startupProbe].map((probe) => probe?.exec?.command)
-  const requests = [...probedPathsOf(spec), ...commands.flatMap((command) => probedRequestOf(command ?? []) ?? [])]
+/** The command of each probe. It is empty for a probe that is missing or has another handler. */
+export const probeCommandsOf = ({ spec }: Member): readonly (readonly string[])[] =>
+  [spec.livenessProbe, spec.readinessProbe, spec.startupProbe].map((probe) => probe?.exec?.command ?? [])
+
+export function probePathsOf(member: Member): readonly string[] {
+  const ofCommands = probeCommandsOf(member).flatMap((command) => probedRequestOf(command) ?? [])
+  const requests = [...probedPathsOf(member.spec), ...ofCommands]
   return requests.map(({ path }) => path.split('?', 1)[0]!)
 }
 
