@@ -79,7 +79,9 @@ function requestTimeoutOf(text: string): number {
 }
 
 export function clusterChoiceOf({ text, list }: ParsedArgs): ClusterChoice {
-  const [context, kubeconfig, user] = ['context', 'kubeconfig', 'as'].map(text)
+  const context = text('context')
+  const kubeconfig = text('kubeconfig')
+  const user = text('as')
   if (context === '') throw new UsageError('--context is empty. `kubectl config get-contexts` lists the contexts')
   // An unset shell variable must not select another cluster, or the user's own permissions.
   const empty = ['kubeconfig', 'as'].find((flag) => text(flag) === '')
