@@ -33,7 +33,7 @@ export interface FileToWrite {
   readonly contents: string | Uint8Array
   /** By default, an existing file keeps its mode. */
   readonly mode?: number
-  /** It holds secrets. It gets mode 600 and belongs to the user who writes it, whoever owned the old file. */
+  /** It holds secrets. It gets mode 600 and belongs to the user who writes it, even if another user owned the old file. */
   readonly isPrivate?: boolean
   /** Missing folders are created with this mode. Without it, a missing folder is an error. */
   readonly folderMode?: number

@@ -222,6 +222,6 @@ test('a result that /dev/stderr cannot take is an error', async () => {
   expect((await run(line, { shell: 'exec "$@" 2> /dev/full' })).exit).toBe(2)
 })
 
-test('--watch ends when nobody reads its output', async () => {
+test('--watch ends when the reader of its output closes the pipe', async () => {
   expect((await run('check app.yaml --static --watch', { closesPipes: true })).exit).toBe(141)
 })

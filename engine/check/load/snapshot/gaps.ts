@@ -99,7 +99,7 @@ export function snapshotGaps(
   const gapOf = (item: Item, cause: ClusterNotReadCause): Finding =>
     createFinding(clusterNotReadRule, { place, object: subjectOf(item) }, cause)
   const essential = essentialReads(snapshot, manifests)
-  // A user may choose not to grant a permission, but nobody has chosen that a request fails.
+  // A denied request may be intended by the user's RBAC rules. A request that fails or times out is never intended.
   const isEssential = (item: UnreadItem): boolean => item.failure === 'failed' || essential.has(nameKey(item))
   return [
     ...versionGaps(snapshot, version, place),
