@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { openCatalog } from '../../cli/grade/catalog.ts'
-import { type PageOptions, SITE, type Site, seriousViolations, startSite } from './site.ts'
+import { type PageOptions, recordTexts, SITE, type Site, seriousViolations, startSite } from './site.ts'
 
 let site: Site
 
@@ -52,10 +52,15 @@ test('the keyboard breaks a promise with two faults, between which the time wait
   expect(await game.locator('.player-status').textContent()).toBe('1 fault left')
   await game.getByRole('slider').press('End')
   await shows('That did not break it')
+  const playedMoments = await recordTexts(page, '.stage-promise .player-moment')
+  const playedStarts = await recordTexts(page, '.stage-promise .player-moment.is-start')
   await game.getByRole('button', { name: 'Let the search try' }).press('Enter')
-  await game.locator('.player-moment.is-start').waitFor()
   await game.locator('button:focus-visible', { hasText: 'Repair it' }).waitFor()
   await game.locator('.player-moment.is-violation').waitFor()
+  // The search sends its result again while the counterexample plays, and that must not skip any moment.
+  const moments = await playedMoments()
+  expect(await playedStarts()).toEqual([moments[0]])
+  expect(moments.map((text) => Number.parseInt(text, 10))).toEqual(moments.map((_text, index) => index + 1))
   expect(await overflow()).toEqual([0, 0])
   expect(complaints).toEqual([])
 })

@@ -263,6 +263,23 @@ export async function waitForOutput(page: Page, text: RegExp): Promise<string> {
   }
 }
 
+/**
+ * Records each new text of an element from now on, and returns the function that reads the record. Use it for a state that a timer ends,
+ * which `waitFor` can miss because it only polls.
+ */
+export async function recordTexts(page: Page, selector: string): Promise<() => Promise<string[]>> {
+  const record = await page.evaluateHandle((watched) => {
+    const texts: string[] = []
+    const observer = new MutationObserver(() => {
+      const text = document.querySelector(watched)?.textContent
+      if (text && text !== texts.at(-1)) texts.push(text)
+    })
+    observer.observe(document, { subtree: true, childList: true, characterData: true })
+    return texts
+  }, selector)
+  return () => record.jsonValue()
+}
+
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 interface Violation {

@@ -69,14 +69,22 @@ export function useFrame(
   return [chosen.opening === opening ? chosen.frame : opening.frame, (frame) => choose({ opening, frame })]
 }
 
+/**
+ * A search reports its first counterexample at once, and later sends a copy of it with a cure. Only the cure is taken from that copy,
+ * because other frames would count as a new run, which stops playing and moves the cursor.
+ */
+function useFirstRecording(key: string, run: RecordedRun | undefined): RecordedRun | undefined {
+  const first = useMemo(() => run, [key, run === undefined])
+  const cure = run?.cure
+  return useMemo(() => (first && cure ? { ...first, cure } : first), [first, cure === undefined])
+}
+
 export function useLiveRun(connection: Connection, props: LivePlayerProps): LiveRun {
-  const { source, plan, run } = props
+  const { source, plan } = props
   // A caller may build equal props again on each render.
   const key = useMemo(() => JSON.stringify([source, plan]), [source, plan])
-  const original = useMemo(
-    () => run && { run, plan, ask: connection.about({ source, plan }) },
-    [key, run === undefined, run?.cure === undefined],
-  )
+  const run = useFirstRecording(key, props.run)
+  const original = useMemo(() => run && { run, plan, ask: connection.about({ source, plan }) }, [key, run])
   const epoch = useMemo(() => ({}), [key])
   const [state, setState] = useState({ epoch, view: props.view ?? UNCHANGED })
   const viewOf = (stored: typeof state): RunView =>

@@ -1,6 +1,5 @@
 /** The player for the chosen run of a Check, and the buttons that lead to its counterexamples. */
 import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import type { Language } from '../../platform/language.ts'
 import { useLazyModule } from '../../platform/use-lazy-module.ts'
@@ -23,10 +22,7 @@ export const loadPlayer = (): Promise<typeof import('../player/LivePlayer.tsx')>
 function LazyPlayer({ check, playback, language, onApplyFix }: ChosenRunProps & { readonly playback: ShownPlayback }) {
   const strings = SEARCH_STRINGS[language]
   const module = useLazyModule(loadPlayer)
-  // Later results repeat the first counterexample and add its cure, which must not restart the player.
-  const [{ plan, origin, run: first }] = useState(playback)
-  const cure = playback.run?.cure
-  const run = useMemo(() => (first && cure ? { ...first, cure } : first), [cure === undefined])
+  const { plan, origin, run } = playback
   if (typeof module !== 'object') return <p class="search-note">{module ? strings.noPlayer : strings.loadingPlayer}</p>
   const optional = {
     ...(origin && { origin }),
