@@ -1,4 +1,5 @@
 /** Tests an exam from start to result: switching between questions, persistence across tabs, and scoring. */
+
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -8,6 +9,7 @@ import { withVariant } from '../../exercises/scene-names.ts'
 import frozen from '../../exercises/versions/frozen.json' with { type: 'json' }
 import { currentPreset } from '../../exercises/versions/versions.ts'
 import { examStore, newRun, resume, shuffleQuestions } from '../../lessons/site/features/exam/exam.ts'
+import { holdWorkers } from './held-workers.ts'
 import {
   HYDRATED,
   runCommand,
@@ -109,9 +111,11 @@ test('a fix counts although the question is left at once, also if the time runs 
   await first.close()
 
   const page = await context.newPage()
+  const releaseGrader = await holdWorkers(page, '"type":"open"')
   await page.goto(url)
   await page.getByRole('progressbar', { name: 'Grading the exam' }).waitFor()
   await page.screenshot({ path: join(SCREENSHOT_DIR, 'exam-grading.png') })
+  await releaseGrader()
   await page.getByRole('heading', { name: 'Not passed: 25 of 100 points' }).waitFor()
   expect(await page.locator('.exam-ungraded li').count()).toBe(1)
   expect(

@@ -1,7 +1,9 @@
 /** Follows a promise from its condition to the submission. */
+
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { openCatalog } from '../../cli/grade/catalog.ts'
+import { holdWorkers } from './held-workers.ts'
 import { type PageOptions, recordTexts, SITE, type Site, seriousViolations, startSite } from './site.ts'
 
 let site: Site
@@ -132,14 +134,19 @@ test('a promise is written, broken by the search, and repaired, and the work sur
 })
 
 test('a learner who is stuck on a condition gets hints, is told about a missing has(), and can stop a search and skip', async () => {
-  const { complaints, game, press, shows, overflow } = await openPromise('/troubleshooting/broken-workloads/', LAPTOP)
+  const { page, complaints, game, press, shows, overflow } = await openPromise(
+    '/troubleshooting/broken-workloads/',
+    LAPTOP,
+  )
   await press('Hint')
   await press('Hint')
   await game.getByText('One answer is').waitFor()
   await game.locator('.cm-content').fill('pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 2))')
   expect(await overflow()).toEqual([0, 0])
+  const releaseSearch = await holdWorkers(page, '"type":"start"')
   await press('Test the condition')
   await press('Stop the search')
+  await releaseSearch()
   await press('Test the condition')
   await shows('could not be evaluated')
   await press('Edit the condition')
