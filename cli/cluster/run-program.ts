@@ -3,17 +3,16 @@
  *
  * Parses text from: kubectl
  */
+
 import { spawn } from 'node:child_process'
 import { withoutUrlCredentials } from '../../engine/check/load/secrets/credentials.ts'
 import { isMap, type JsonObject } from '../../engine/std/json-value.ts'
 import { unique } from '../../engine/std/lists.ts'
 import { printable } from '../printable.ts'
+import { MAX_TIMER_DELAY } from '../timer-limit.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
 
 const MAX_ERROR_LENGTH = 4000
-
-/** A longer timer would fire at once. */
-const MAX_TIMER_MS = 2 ** 31 - 1
 
 export interface Outcome {
   readonly isOk: boolean
@@ -50,7 +49,7 @@ function start({ path, env, cwd }: KubectlProgram, args: readonly string[], opti
       child.stderr.destroy()
       resolve({ isOk: false, stdout: '', stderr, endedBy })
     }
-    const timer = setTimeout(() => stop('timeout'), Math.min(options.timeoutMs, MAX_TIMER_MS))
+    const timer = setTimeout(() => stop('timeout'), Math.min(options.timeoutMs, MAX_TIMER_DELAY))
     child.stdout.on('data', (chunk: Buffer) => {
       bytes += chunk.length
       if (bytes > options.maxBytes) stop('size')

@@ -2,10 +2,12 @@
  * Enforces `--time`. The pool starts no experiment after that time, but one step, such as a deployment, can take minutes, and the engine
  * reads no clock. So such a step is interrupted from outside, after which nothing more is simulated.
  */
+
 import { runInNewContext } from 'node:vm'
 import type { Executor } from '../../engine/check/model/executor.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
 import { InconclusiveError } from '../command.ts'
+import { MAX_TIMER_DELAY } from '../timer-limit.ts'
 
 /** How long a step that is in progress at the end of `--time` may go on. */
 const GRACE = seconds(5)
@@ -16,8 +18,6 @@ const TIME_TO_REPORT = seconds(2)
 /** A batch is opened even after the deadline, so that a shard records it as empty. */
 const TIME_TO_OPEN: Millis = 100
 
-const MAX_TIMEOUT: Millis = 2 ** 31 - 1
-
 /** Like `time`, it counts from the start of the process. */
 export const deadlineAfter = (time: Millis | undefined): Millis | undefined =>
   time === undefined ? undefined : time + GRACE
@@ -26,7 +26,7 @@ export const outOfTimeError = (activity: string): InconclusiveError =>
   new InconclusiveError(`--time ran out while ${activity}, so there is no report. Give more time, or less input.`)
 
 function runBefore<Result>(deadline: Millis, work: () => Result): Result | undefined {
-  const timeout = Math.min(Math.ceil(deadline - performance.now()), MAX_TIMEOUT)
+  const timeout = Math.min(Math.ceil(deadline - performance.now()), MAX_TIMER_DELAY)
   if (timeout <= 0) return undefined
   try {
     return runInNewContext('work()', { work }, { timeout, displayErrors: false })

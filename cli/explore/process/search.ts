@@ -7,10 +7,12 @@
  * A real process is not deterministic, so a failure is repeated instead of shrunk. The search shares the catalogue of faults and the
  * timeline with the other searches, and its judges with `engine/library/explore/`.
  */
+
 import type { FaultPoint, PointResult, ProcessFailure, ProcessReport } from '../../../engine/library/process-types.ts'
 import { CLIENT_FAULT_KINDS } from '../../../engine/search/faults/client-faults.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import type { Millis } from '../../../engine/std/time.ts'
+import { MAX_TIMER_DELAY } from '../../timer-limit.ts'
 import { causeOf } from './causes.ts'
 import type { ExpectationCoverage } from './expectation-coverage.ts'
 import { failureOf, symptomOf } from './failure.ts'
@@ -56,8 +58,6 @@ export interface SearchPart extends Omit<ProcessReport, 'ok' | 'text' | 'inconcl
 
 const REPETITIONS = 2
 const MAX_ATTEMPTS = 3
-/** The longest delay of a timer. */
-const MAX_TIME: Millis = 2 ** 31 - 1
 
 interface Search {
   readonly prepared: Prepared
@@ -216,7 +216,7 @@ async function tryPoints(
   options: SearchOptions,
   began: number,
 ): Promise<PointResult[]> {
-  const { replay, isSelected = () => true, time = MAX_TIME } = options
+  const { replay, isSelected = () => true, time = MAX_TIMER_DELAY } = options
   const { faults, timing } = search.prepared.spec
   const found = pointsOf(search.reference.runs, faults.kinds ?? CLIENT_FAULT_KINDS)
   const points = replay ? [replay] : found.all.filter(isSelected)
@@ -295,12 +295,12 @@ async function searchWith(runner: Runner, options: SearchOptions, began: number)
 }
 
 export async function searchProcess(prepared: Prepared, options: SearchOptions = {}): Promise<SearchPart> {
-  const { began = performance.now(), time = MAX_TIME, signal } = options
+  const { began = performance.now(), time = MAX_TIMER_DELAY, signal } = options
   const controller = new AbortController()
   const stop = (): void => controller.abort()
   signal?.addEventListener('abort', stop)
   const remaining = Math.max(0, began + time - performance.now())
-  const timer = setTimeout(stop, Math.min(MAX_TIME, remaining))
+  const timer = setTimeout(stop, Math.min(MAX_TIMER_DELAY, remaining))
   const runner = newRunner(prepared, options.jobs, controller.signal)
   const reported: ProcessFailure[] = []
   try {
