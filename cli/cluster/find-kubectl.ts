@@ -51,13 +51,16 @@ const variableName = (env: NodeJS.ProcessEnv, name: string): string =>
 /** The entries of a variable such as PATH or KUBECONFIG. */
 export const entriesOf = (list = ''): readonly string[] => list.split(delimiter).filter(Boolean)
 
-/** `env` is that of a `KubectlProgram`, whose PATH has only trusted folders. */
-export function findOnPath(name: string, env: NodeJS.ProcessEnv): string | undefined {
+/** Every program of that name, in the order of the PATH. */
+function programsOnPath(name: string, env: NodeJS.ProcessEnv): readonly string[] {
   const fileName = process.platform === 'win32' ? name.replace(/(\.exe)?$/i, '.exe') : name
   return entriesOf(env[variableName(env, 'PATH')])
     .map((folder) => join(folder, fileName))
-    .find(isProgram)
+    .filter(isProgram)
 }
+
+/** `env` is that of a `KubectlProgram`, whose PATH has only trusted folders. */
+export const findOnPath = (name: string, env: NodeJS.ProcessEnv): string | undefined => programsOnPath(name, env)[0]
 
 /** @param otherwise What the user can do without kubectl. */
 export function findKubectl(
@@ -70,10 +73,7 @@ export function findKubectl(
     isAbsolute(path) &&
     !isInstalledByNpm(path) &&
     !roots.some((root) => isInside(root, path) || isInside(root, realPathOf(path)))
-  const pathName = variableName(env, 'PATH')
-  const folders = entriesOf(env[pathName])
-  const fileName = process.platform === 'win32' ? 'kubectl.exe' : 'kubectl'
-  const found = folders.map((folder) => join(folder, fileName)).filter(isProgram)
+  const found = programsOnPath('kubectl', env)
   const path = found.find(isTrusted)
   if (path === undefined) {
     const cause = found[0]
@@ -81,6 +81,7 @@ export function findKubectl(
       : 'there is none on the PATH'
     throw new UsageError(`--context needs kubectl, and ${cause}. Install kubectl, or ${otherwise}`)
   }
+  const pathName = variableName(env, 'PATH')
   const configName = variableName(env, 'KUBECONFIG')
   const configs = entriesOf(env[configName]).map((file) => resolve(file))
   return {
@@ -88,7 +89,7 @@ export function findKubectl(
     cwd: dirname(path),
     env: {
       ...env,
-      [pathName]: folders.filter(isTrusted).join(delimiter),
+      [pathName]: entriesOf(env[pathName]).filter(isTrusted).join(delimiter),
       ...(configs.length > 0 && { [configName]: configs.join(delimiter) }),
     },
   }
