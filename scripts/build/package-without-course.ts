@@ -1,7 +1,9 @@
 /** The build target of the package that the site offers for download: everything that `npm pack` ships, except the site itself. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { PACKAGE_FILE } from '../../lessons/site/platform/package-file.ts'
+import { filesIn } from './files-in.ts'
 import { fromRoot, type Target } from './targets.js'
 
 const SITE = 'dist/site'
@@ -24,12 +26,6 @@ function manifestWithoutCourse(): Manifest {
   return { ...published, files: manifest.files.filter((path) => path !== SITE) }
 }
 
-const filesBelow = (folder: string): string[] =>
-  readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).split(sep).join('/'))
-    .sort()
-
 /** It does not call `npm pack`, which would run `prepare`, and so this build, again. */
 async function pack(manifest: Manifest, output: string): Promise<void> {
   const { create } = await import('tar')
@@ -40,10 +36,7 @@ async function pack(manifest: Manifest, output: string): Promise<void> {
       cpSync(fromRoot(path), join(cwd, path), { recursive: true })
     writeFileSync(join(cwd, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
     const file = join(temporary, PACKAGE_FILE)
-    await create(
-      { file, cwd, prefix: 'package', gzip: { level: 9 }, portable: true, mtime: ENTRY_TIME },
-      filesBelow(cwd),
-    )
+    await create({ file, cwd, prefix: 'package', gzip: { level: 9 }, portable: true, mtime: ENTRY_TIME }, filesIn(cwd))
     renameSync(file, output)
   } finally {
     rmSync(temporary, { recursive: true, force: true })

@@ -1,7 +1,8 @@
 /** An Astro integration that finishes the built site: it drops unused bytes and adds the security policy, the embed and the service worker. */
+
 import { createHash } from 'node:crypto'
-import { existsSync, globSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { join, posix, sep } from 'node:path'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import type { AstroIntegration } from 'astro'
@@ -11,6 +12,7 @@ import { PREVIEW_FOLDER } from '../../lessons/site/build/previews/tags.ts'
 import { PACKAGE_FILE } from '../../lessons/site/platform/package-file.ts'
 import { compactPage, withoutCopiedStyles } from './compact-page.ts'
 import { withContentSecurityPolicy } from './content-security-policy.ts'
+import { filesIn } from './files-in.ts'
 
 /** Astro runs in the project's root. */
 const DESCRIPTIONS = 'dist/descriptions.json'
@@ -19,12 +21,6 @@ const DESCRIPTIONS = 'dist/descriptions.json'
 const UNUSED = 'pagefind/pagefind-{ui,modular-ui,component-ui,highlight}.*'
 
 const BASE = posix.join('/', process.env.SITE_BASE ?? '', '/')
-
-const filesIn = (site: string, pattern: string): readonly string[] =>
-  globSync(pattern, { cwd: site })
-    .filter((path) => statSync(join(site, path)).isFile())
-    .map((path) => path.split(sep).join('/'))
-    .sort()
 
 function removeUnusedBytes(site: string): void {
   for (const path of filesIn(site, UNUSED)) rmSync(join(site, path))
