@@ -45,23 +45,20 @@ function routeTo({ cluster }: Context): Route {
   return { flags: [`--server=${origin}`, ...(serverName ? [`--tls-server-name=${serverName}`] : [])], prefix }
 }
 
-interface Access extends ChosenKubeconfig {
-  /** Undefined if kubectl logs in by itself. */
-  readonly login?: Login | undefined
-}
-
 /** Uses the user's own kubeconfig, unless kubectl needs other entries than it has. */
-function accessTo(context: Context, route: Route, login: Login | undefined, isImpersonating: boolean): Access {
-  const own: Access = { flags: context.flags, close: (): void => {} }
+function kubeconfigFor(
+  context: Context,
+  route: Route,
+  login: Login | undefined,
+  isImpersonating: boolean,
+): ChosenKubeconfig {
   // With `--as`, kubectl ignores the ServiceAccount of its Pod, and turns to localhost:8080.
   const isOwnUnusable = route.privateOrigin !== undefined || (context.isServiceAccount && isImpersonating)
-  if (!login && !isOwnUnusable) return own
+  if (!login && !isOwnUnusable) return { flags: context.flags, close: (): void => {} }
   const cluster = { ...context.cluster, ...(route.privateOrigin && { server: route.privateOrigin }) }
   try {
-    return { ...temporaryKubeconfig({ cluster, user: (login ?? context).user }), login }
+    return temporaryKubeconfig({ cluster, user: (login ?? context).user })
   } catch (error) {
-    // On a read-only file system, kubectl can still run the plugin for each request.
-    if (!isOwnUnusable) return own
     throw new UsageError(
       `cannot write a temporary kubeconfig: ${(error as Error).message}. Set TMPDIR to a writable folder`,
     )
@@ -77,8 +74,8 @@ export async function openConnection(
   const { kubeconfig, impersonation = [] } = choice
   const context = await findContext(kubectl, choice)
   const route = routeTo(context)
-  const ownLogin = await logIn(kubectl, { context, kubeconfig, timeoutMs: loginMs })
-  const { flags, close, login } = accessTo(context, route, ownLogin, impersonation.length > 0)
+  const login = await logIn(kubectl, { context, kubeconfig, timeoutMs: loginMs })
+  const { flags, close } = kubeconfigFor(context, route, login, impersonation.length > 0)
   const request: Connection['request'] = (path, options) => {
     const args = ['get', ...flags, `--raw=${route.prefix}${path}`, ...route.flags, ...impersonation]
     const send = (variables: NodeJS.ProcessEnv): Promise<Outcome> =>

@@ -2,6 +2,7 @@
  * Runs the login plugin of a kubeconfig user (its `exec` field) once, as kubectl would, and keeps the credential in memory until it expires.
  * kubectl keeps a credential only as long as its own process runs, so it would log in again for each request.
  */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
@@ -11,6 +12,7 @@ import { printable } from '../printable.ts'
 import { entriesOf, findOnPath, type KubectlProgram } from './find-kubectl.ts'
 import type { Context } from './kubeconfig.ts'
 import { failureText, LOCAL_COMMAND, type Outcome, parsedOutput, run } from './run-program.ts'
+import { canWriteTemporaryKubeconfig } from './temporary-kubeconfig.ts'
 
 const CREDENTIAL_VARIABLE = 'KUBEFOLD_EXEC_CREDENTIAL'
 
@@ -117,7 +119,8 @@ const printingPlugin = ({ apiVersion = '' }: JsonObject): JsonObject => ({
 })
 
 /**
- * Undefined if the login is left to kubectl: there is no plugin, or only kubectl can start it or explain why it cannot be started.
+ * Undefined if the login is left to kubectl: there is no plugin, only kubectl can start it or explain why it cannot be started, or there
+ * is no place for the temporary kubeconfig that would use the credential.
  * Throws a `UsageError` if the plugin fails.
  */
 export async function logIn(kubectl: KubectlProgram, request: LoginRequest): Promise<Login | undefined> {
@@ -127,7 +130,7 @@ export async function logIn(kubectl: KubectlProgram, request: LoginRequest): Pro
   const interactive = exec.interactiveMode !== 'Never' && Boolean(process.stdin.isTTY)
   if (exec.interactiveMode === 'Always' && !interactive) return undefined
   const path = await commandOf(kubectl, request)
-  if (!path) return undefined
+  if (!path || !canWriteTemporaryKubeconfig()) return undefined
   const { cluster, user } = context
   const ownVariables = jsonListAt(exec, 'env').map((one) => [jsonTextAt(one, 'name'), jsonTextAt(one, 'value')])
   const KUBERNETES_EXEC_INFO = execInfoOf(exec, cluster, interactive)

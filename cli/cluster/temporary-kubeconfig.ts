@@ -19,6 +19,16 @@ export interface ChosenKubeconfig {
 
 const NAME = 'kubefold'
 
+/** Tries it, because permissions tell nothing of a full disk. */
+export function canWriteTemporaryKubeconfig(): boolean {
+  try {
+    temporaryKubeconfig({ cluster: {}, user: {} }).close()
+    return true
+  } catch {
+    return false
+  }
+}
+
 /** Throws if the folder for temporary files cannot be written. */
 export function temporaryKubeconfig({ cluster, user }: KubeconfigEntries): ChosenKubeconfig {
   const config = {

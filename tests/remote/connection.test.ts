@@ -240,9 +240,10 @@ test('a credential that the server revokes is renewed, also after one renewal ha
   expect(logins()).toHaveLength(3)
 })
 
-test('a plugin logs in although no temporary file can be written', async () => {
+test('if no temporary file can be written, only kubectl runs the plugin, once for each request', async () => {
   vi.stubEnv('TMPDIR', inHome('empty'))
   expect(await namespaceSeenBy(pluginUser(ADMIN))).toBe('shop')
+  expect(logins()).toHaveLength(requested.length)
 })
 
 test.each([
