@@ -1,4 +1,5 @@
 /** Judges one expectation on an observed world, with the evaluator that the runs of a Check use. */
+
 import type { World } from '../../../cluster/world.ts'
 import type { ConditionValue } from '../../../conditions/evaluate.ts'
 import { isMissingKeyError } from '../../../conditions/functions/cel-errors.ts'
@@ -12,6 +13,7 @@ import type { AuditGap } from '../../findings/checks/audit-gap.ts'
 import type { AuditViolationCause } from '../../findings/checks/check-broken.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { explainCondition } from '../explain/explain.ts'
+import { appliesThroughout } from '../file/check-file.ts'
 import { isSatisfied } from '../run/satisfaction.ts'
 import { locatedViolators } from '../verdicts/located-violations.ts'
 import { appliedIn } from './applied.ts'
@@ -46,7 +48,7 @@ function gapOfValue({ error = '', unmodelled }: ConditionValue): AuditGap | unde
 }
 
 function judgeWrongValue(expectation: MomentExpectation, wrong: Evaluated, error: string | undefined): Outcome {
-  if (expectation.is !== 'always' && expectation.is !== 'never') return undecided({ type: 'not-true-now' })
+  if (!appliesThroughout(expectation)) return undecided({ type: 'not-true-now' })
   const { condition, expected, world, seen, partial } = wrong
   const found = certainViolators(wrong)
   if ('type' in found) return undecided(found)

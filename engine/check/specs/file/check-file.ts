@@ -225,6 +225,12 @@ export function durationOf(check: CheckFile): Millis {
   return waitingTime + Math.max(lastEnd + defaultMillis(CHECK_DEFAULTS.afterSteps), ...windowEnds)
 }
 
+/** An `always` or a `never`, which a single moment can violate. */
+export const appliesThroughout = (
+  expectation: Expectation | ObjectExpectation,
+): expectation is Expectation & { readonly is: 'always' | 'never' } =>
+  expectation.is === 'always' || expectation.is === 'never'
+
 export const trafficQueriesOf = (expectation: Expectation): readonly TrafficQuery[] =>
   conditionsOf(expectation).flatMap(({ trafficQueries }) => trafficQueries)
 

@@ -8,7 +8,7 @@
 import { closestName } from '../../../std/did-you-mean.ts'
 import { kindOf } from '../../model/identity.ts'
 import type { Edit } from '../../mutations/mutation.ts'
-import { allExpectationsOf } from '../file/check-file.ts'
+import { allExpectationsOf, appliesThroughout } from '../file/check-file.ts'
 import { type Ban, banOf } from './bans.ts'
 import { type AnyExpectation, checkWithout, expectationKey, type PartedCheck } from './expectations.ts'
 import type { Candidate } from './list-mutants.ts'
@@ -51,7 +51,7 @@ export function isOutOfReach(
   parted: PartedCheck,
   deployed: readonly Candidate[],
 ): boolean {
-  if (expectation.is !== 'always' && expectation.is !== 'never') return false
+  if (!appliesThroughout(expectation)) return false
   const { condition } = expectation
   const ban = banOf(condition, expectation.is === 'always')
   if (!ban) return false

@@ -11,12 +11,10 @@ import type { CronJob } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'
 import { kindInTitle } from '../../model/identity.ts'
 import { ORDINARY_PROGRAM, type ProgramFact } from '../../model/ordinary-program.ts'
-import { conditionsOf, type Expectation } from '../file/check-file.ts'
+import { appliesThroughout, conditionsOf, type Expectation } from '../file/check-file.ts'
 import { cronJobsSeenBy, dueTimesOf } from '../run/seen-jobs.ts'
 import { listsKind } from '../run/seen-objects.ts'
 import type { Programs } from './trials.ts'
-
-const appliesThroughout = ({ is }: Expectation): boolean => is === 'always' || is === 'never'
 
 export const limitsCount = (expectation: Expectation): boolean =>
   appliesThroughout(expectation) && conditionsOf(expectation).some(({ readsCounts }) => readsCounts)

@@ -18,7 +18,7 @@ import type { MisleadingReadiness } from '../../findings/checks/check-wording.ts
 import type { UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
 import { explainCondition } from '../explain/explain.ts'
 import type { ViolationExplanation } from '../explain/explanation.ts'
-import { type Expectation, START_POINTS } from '../file/check-file.ts'
+import { appliesThroughout, type Expectation, START_POINTS } from '../file/check-file.ts'
 import { changedObject } from './convergence.ts'
 import { type Disturbance, type Provisional, wouldHaveStayedQuiet } from './freshness.ts'
 import { awaitedItems, type ItemTimes, satisfiedItems } from './item-progress.ts'
@@ -212,8 +212,7 @@ function progressOf(
   now: Millis,
 ): Progress {
   const { items } = value
-  if (!items || expectation.is === 'always' || expectation.is === 'never')
-    return { holds: isSatisfied(expectation, value) }
+  if (!items || appliesThroughout(expectation)) return { holds: isSatisfied(expectation, value) }
   if (expectation.is === 'when') {
     const awaited = awaitedItems(monitor.itemTimes, triggered, items, now)
     monitor.itemTimes = awaited

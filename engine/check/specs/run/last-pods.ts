@@ -14,7 +14,7 @@ import { assumedProgramOf } from '../../../images/stand-in/assumed-programs.ts'
 import type { TrafficSource } from '../../../traffic/settings.ts'
 import { isReadyReplica } from '../../deploy/monitor/workload.ts'
 import { ruleOfImage } from '../../rules/images/application-containers.ts'
-import type { Expectation } from '../file/check-file.ts'
+import { appliesThroughout, type Expectation } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
 import { workloadOfPod } from './pod-workload.ts'
 
@@ -42,7 +42,7 @@ const reachesPod = (world: World, source: TrafficSource, { metadata }: Pod): boo
 
 /** Whether the expectation allows no failed request of a source whose requests get to the Pod. */
 function bansFailuresAt(world: World, expectation: Expectation, pod: Pod): boolean {
-  if (expectation.is !== 'always' && expectation.is !== 'never') return false
+  if (!appliesThroughout(expectation)) return false
   const { condition, is } = expectation
   return world.traffic!.sources.some(
     ({ source }) =>

@@ -9,7 +9,7 @@ import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { allNodes, isCallOf, stringLiteral } from '../../../conditions/functions/syntax.ts'
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'
 import { memoize } from '../../../std/cache.ts'
-import type { Expectation } from '../file/check-file.ts'
+import { appliesThroughout, type Expectation } from '../file/check-file.ts'
 import { workloadOfPod } from './pod-workload.ts'
 import { isSatisfied, type StateExpectation } from './satisfaction.ts'
 import { withStoredObjects } from './stored-objects.ts'
@@ -23,7 +23,7 @@ const readsPodReadiness = memoize(({ source, view }: CelCondition): boolean => {
 })
 
 const isAboutReadyPods = (expectation: Expectation): expectation is StateExpectation =>
-  (expectation.is === 'always' || expectation.is === 'never') && readsPodReadiness(expectation.condition)
+  appliesThroughout(expectation) && readsPodReadiness(expectation.condition)
 
 function asUnready(pod: Pod): Pod {
   const conditions = (pod.status?.conditions ?? []).map((condition) =>

@@ -9,7 +9,7 @@ import type { CelCondition } from '../../../conditions/expression.ts'
 import { kindNamed } from '../../../conditions/functions/library.ts'
 import { allNodes, freeNames, stringLiteral } from '../../../conditions/functions/syntax.ts'
 import { collectionOf } from '../../../etcd/store.ts'
-import { conditionsOf, START_POINTS } from '../file/check-file.ts'
+import { appliesThroughout, conditionsOf, START_POINTS } from '../file/check-file.ts'
 import type { CheckRun } from '../run/check-run.ts'
 
 /** The seed decides where Pods run, what is allocated first, and when things happen. These fields, lists and functions show that. */
@@ -38,7 +38,7 @@ export function judgesOnlyStaticState(run: CheckRun): boolean {
   if (steps.length > 0 || faults || traffic || overload || controllers?.length) return false
   return expect.every(
     (expectation) =>
-      (expectation.is === 'always' || expectation.is === 'never') &&
+      appliesThroughout(expectation) &&
       expectation.appliesFrom === START_POINTS.deployed &&
       conditionsOf(expectation).every((condition) => isStatic(condition, run)),
   )

@@ -7,7 +7,7 @@ import { type ChanceDependentVerdict, chanceClause } from '../../findings/checks
 import { checkConditionalRule } from '../../findings/checks/check-conditional.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { CheckOutcome } from '../../model/check-result.ts'
-import type { CheckFile, Expectation } from '../file/check-file.ts'
+import { appliesThroughout, type CheckFile, type Expectation } from '../file/check-file.ts'
 import type { LocateInCheck } from '../file/locate.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { trafficResultsOf } from './metrics/traffic-measurements.ts'
@@ -17,7 +17,7 @@ function chanceFor(
   check: CheckFile,
   traffic: CheckOutcome['traffic'],
 ): ChanceDependentVerdict | undefined {
-  if (expectation.is !== 'always' && expectation.is !== 'never') return undefined
+  if (!appliesThroughout(expectation)) return undefined
   const { is, condition } = expectation
   const { name, mayFail } =
     traffic?.find((source) => source.mayFail && canOneFailureViolate(condition, is === 'always', source)) ?? {}

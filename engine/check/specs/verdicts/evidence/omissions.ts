@@ -17,7 +17,7 @@ import { futurePodsIn, futurePodTitle, isFuturePod } from '../../../../condition
 import { withoutTagAndDigest } from '../../../../images/registry/image-reference.ts'
 import { type JsonValue, jsonEquals, jsonMapAt, withJsonAtPath } from '../../../../std/json-value.ts'
 import { distinctBy } from '../../../../std/lists.ts'
-import type { Expectation } from '../../file/check-file.ts'
+import { appliesThroughout, type Expectation } from '../../file/check-file.ts'
 import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from '../../run/stored-objects.ts'
 
@@ -175,7 +175,7 @@ export interface Omission {
 
 /** @param statesLoad The Check says which load it is about. */
 export function omissionsOf(expectation: Expectation, state: Snapshot, statesLoad: boolean): readonly Omission[] {
-  if (expectation.is !== 'always' && expectation.is !== 'never') return []
+  if (!appliesThroughout(expectation)) return []
   const rules = OMISSION_RULES.filter(({ words }) => words.every((word) => word.test(expectation.text)))
   if (rules.length === 0 || !satisfiesExpectation(expectation, state)) return []
   const violates = (objects: readonly KubeObject[]): boolean =>

@@ -11,7 +11,7 @@ import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
 import { workerNodes } from '../../../../search/faults/targets.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { getSorted } from '../../../../std/sorted.ts'
-import { type Expectation, lastStepEndOf, START_POINTS } from '../../file/check-file.ts'
+import { appliesThroughout, type Expectation, lastStepEndOf, START_POINTS } from '../../file/check-file.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { podsInvolvedIn } from '../../run/involved-pods.ts'
 import { workloadOfPod } from '../../run/pod-workload.ts'
@@ -29,7 +29,7 @@ function mayBeEvicted(world: World, pod: Pod): boolean {
 
 /** Returns their titles. `final` is the end of a run that began with `initial`. */
 export function sparedSingletonsOf(expectation: Expectation, initial: Snapshot, final: World): readonly string[] {
-  if (!final.autoscaler || (expectation.is !== 'always' && expectation.is !== 'never')) return []
+  if (!final.autoscaler || !appliesThroughout(expectation)) return []
   const original = new Set(podsInvolvedIn(expectation, initial, final).map(({ metadata }) => metadata.uid))
   const workloads = groupBy(allPods(final).filter(isPodActive), (pod) => workloadOfPod(final, pod))
   return [...workloads].flatMap(([workload, [pod, ...others]]) =>

@@ -1,7 +1,7 @@
 /** Finds the invariants that held in every run, although the first installation, which they do not judge, violated them. */
 import { memoizeWithDependency } from '../../../../std/cache.ts'
 import type { Millis } from '../../../../std/time.ts'
-import { type CheckFile, type Expectation, START_POINTS } from '../../file/check-file.ts'
+import { appliesThroughout, type CheckFile, type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { InitialState } from '../../run/check-run.ts'
 import { stateBeforeInstall } from '../../run/installation.ts'
 import { runOnce } from '../../run/run.ts'
@@ -12,7 +12,7 @@ type Invariant = Extract<Expectation, { readonly is: 'always' | 'never' | 'somet
 
 /** A rule on what the manifests say is the same at every moment, so it is not worth a replay. */
 function isAboutOrder(expectation: Expectation): expectation is Invariant {
-  if (expectation.is !== 'always' && expectation.is !== 'never') return false
+  if (!appliesThroughout(expectation)) return false
   const { condition, appliesFrom } = expectation
   if (appliesFrom !== START_POINTS.deployed || condition.trafficQueries.length > 0) return false
   const listsWork = listsKind(condition, 'Pod') || listsKind(condition, 'Job')
