@@ -7,11 +7,10 @@ import type { UndecidedReason } from '../../findings/checks/undecided-wording.ts
 import type { ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
 import type { CheckFile, Expectation } from '../file/check-file.ts'
 import { stepError } from '../run/failure.ts'
-import { dependsOnStartedPods, observesRequests } from '../run/unknown-effects.ts'
-import { limitsCount, longJobFactsOf, longMigrationFactsOf, ordersPodsAfterJob } from './long-jobs.ts'
 import { conditionOf, withFewestFacts } from './shrink-facts.ts'
-import { belongsToStep, findProgramFailure, judgingOnly, type ProgramFailure, type Programs } from './trials.ts'
+import { findProgramFailure, judgingOnly, type ProgramFailure, type Programs, violatedExpectationOf } from './trials.ts'
 import { addUndecidedIn } from './undecided-runs.ts'
+import { VARIATIONS } from './variations.ts'
 
 /** Some expectations that hold only for some programs, and the conditions on those programs. */
 export interface ProgramDependence {
@@ -47,9 +46,9 @@ function firstFailureAmong(
   return undefined
 }
 
-function brokenBy({ run }: ProgramFailure, open: readonly Expectation[]): readonly Expectation[] {
-  const violated = run && !stepError(run) ? run.violation?.monitor.expectation : undefined
-  return violated && !belongsToStep(violated) ? [violated] : open
+function brokenBy(failure: ProgramFailure, open: readonly Expectation[]): readonly Expectation[] {
+  const violated = violatedExpectationOf(failure)
+  return violated && !stepError(failure.run!) ? [violated] : open
 }
 
 const isSameVariable = (one: ProgramFact, other: ProgramFact): boolean =>
@@ -99,23 +98,18 @@ export function searchPrograms(
   held: readonly Expectation[],
 ): ProgramResult {
   const undecided = new Map<Expectation, UndecidedReason>()
-  const programs: Programs = { ...given, onFinishedRun: (run) => addUndecidedIn(run, undecided) }
-  const found = [...dependencesAmong(programs, checks, held)]
-  const stillHeld = (): readonly Expectation[] =>
-    held.filter((one) => !found.some(({ expectations }) => expectations.includes(one)))
-  const tryFacts = (unknownFacts: readonly ProgramFact[], judged: readonly Expectation[]): void => {
-    found.push(...dependencesAmong({ ...programs, unknownFacts }, checks, judged))
+  const dependences: ProgramDependence[] = []
+  const isStillHeld = (expectation: Expectation): boolean =>
+    held.includes(expectation) && !dependences.some(({ expectations }) => expectations.includes(expectation))
+  for (const { concerns, factsOf, mayStopSteps } of VARIATIONS) {
+    const concerned = held.filter(isStillHeld).filter(concerns)
+    if (concerned.length === 0) continue
+    const varied: Programs = { ...given, unknownFacts: factsOf(given, concerned) }
+    // Where the steps may rightly stop, a run that skips the later ones leaves nothing undecided.
+    const programs: Programs = mayStopSteps
+      ? { ...varied, mayStopSteps }
+      : { ...varied, onFinishedRun: (run) => addUndecidedIn(run, undecided) }
+    dependences.push(...dependencesAmong(programs, checks, concerned))
   }
-
-  const counting = stillHeld().filter(limitsCount)
-  tryFacts(longJobFactsOf(programs, counting), counting)
-
-  const ordering = stillHeld().filter(ordersPodsAfterJob)
-  const withLongMigrations: Programs = { ...given, unknownFacts: longMigrationFactsOf(given), mayStopSteps: true }
-  found.push(...dependencesAmong(withLongMigrations, checks, ordering))
-
-  // An expectation about requests has been tried with the calls already.
-  const aboutPods = stillHeld().filter((one) => dependsOnStartedPods(one) && !observesRequests(one))
-  if (aboutPods.length > 0) tryFacts(programs.probeFacts(), aboutPods)
-  return { dependences: found, undecided: new Map([...undecided].filter(([one]) => stillHeld().includes(one))) }
+  return { dependences, undecided: new Map([...undecided].filter(([expectation]) => isStillHeld(expectation))) }
 }

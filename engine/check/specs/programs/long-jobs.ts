@@ -49,7 +49,6 @@ function shortestIntervalOf(cronJob: CronJob, now: Millis): Millis {
  * Job that is still running, that Job may also go on after SIGTERM.
  */
 export function longJobFactsOf(programs: Programs, expectations: readonly Expectation[]): readonly ProgramFact[] {
-  if (expectations.length === 0) return []
   const initial = programs.startWith([])!
   const cronJobs = new Set(expectations.flatMap((expectation) => cronJobsSeenBy(expectation, initial)))
   return [...cronJobs].flatMap((cronJob): readonly ProgramFact[] => {

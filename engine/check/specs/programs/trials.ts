@@ -109,9 +109,10 @@ function searchWith(programs: Programs, check: CheckFile, facts: readonly Progra
   return failsUnderFaults(failure.run) ? { check: failure.run.check, facts, run: failure.run } : undefined
 }
 
-function isViolation({ run }: ProgramFailure): boolean {
+/** The expectation that the run has violated, unless it is that of a `wait` or a `refused`. */
+export function violatedExpectationOf({ run }: ProgramFailure): Expectation | undefined {
   const violated = run?.violation?.monitor.expectation
-  return violated !== undefined && !belongsToStep(violated)
+  return violated && !belongsToStep(violated) ? violated : undefined
 }
 
 /** The first failure of the Check with programs that have these facts. */
@@ -125,7 +126,7 @@ export function findProgramFailure(
     const isForServers = set.some((fact) => isShutdown(fact) && !fact.program.runsToCompletion)
     const tried = isForServers ? withOnlyShutdowns(check) : check
     const failure = tried && searchWith(programs, tried, set)
-    if (failure && (!programs.mayStopSteps || isViolation(failure))) return failure
+    if (failure && (!programs.mayStopSteps || violatedExpectationOf(failure))) return failure
   }
   return undefined
 }

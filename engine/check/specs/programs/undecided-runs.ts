@@ -16,7 +16,7 @@ export function addUndecidedIn(run: CheckRun, undecided: Map<Expectation, Undeci
   const problem = run.problems.find(({ kind }) => PROBLEMS_THAT_SKIP_STEPS.includes(kind))
   const ofSteps: UndecidedReason | undefined = problem && { type: 'steps-not-run', step: problem.cause }
   for (const { expectation, unmodelled, unconfirmed } of run.monitors) {
-    // Either says why the monitor cannot confirm its expectation. They differ only in whether they would excuse a violation.
+    // A condition that needs something which is not simulated (`unmodelled`), or rests on a guess (`unconfirmed`), confirms nothing.
     const reason = unmodelled ?? unconfirmed ?? ofSteps
     const isJudged = !run.check.alreadyBroken?.includes(expectation)
     if (reason && isJudged && !undecided.has(expectation)) undecided.set(expectation, reason)
