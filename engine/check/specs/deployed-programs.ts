@@ -13,7 +13,7 @@ import { cachedDeployBySeed, initialStateOf } from './initial-state.ts'
 import type { LoadedInputs } from './inputs/inputs.ts'
 import { assumedProgramsFrom, withProgramFacts } from './programs/start-with.ts'
 import type { Programs } from './programs/trials.ts'
-import { probeFactsOf, unknownFactsOf } from './programs/unknown-facts.ts'
+import { programsIn } from './programs/unknown-facts.ts'
 import type { InitialState } from './run/check-run.ts'
 import { judgesInstallation } from './run/installation.ts'
 import { prepareTraffic } from './traffic/prepare.ts'
@@ -72,11 +72,5 @@ export function programsOf(
     return { ...initial, capacityGuesses: traffic?.capacityGuesses }
   })
   const source = { check, initial, index, afterSteps, betweenSteps, rules: environment.config.images }
-  const unknownFacts = unknownFactsOf(source)
-  return {
-    seed: deployed.replayRecording.seed,
-    unknownFacts,
-    probeFacts: () => probeFactsOf(source, unknownFacts),
-    startWith: (facts) => (facts.length === 0 ? withStandIns() : startWithFacts(deployment, facts)),
-  }
+  return programsIn(source, (facts) => (facts.length === 0 ? withStandIns() : startWithFacts(deployment, facts)))
 }

@@ -166,3 +166,21 @@ test('a step that changes nothing, and a program that is not modelled, leave an 
   })
   expect(dump.reasons.dump).toContain('does not model the program "pg_dump"')
 })
+
+test('a wrong address gets a remark even if a later step corrects it, and no revision keeps it', () => {
+  const shop = cluster({ unknownImages: 'stand-in' })
+  const container = {
+    name: 'shop',
+    readinessProbe: { tcpSocket: { port: 80 } },
+    lifecycle: { preStop: { sleep: { seconds: 5 } } },
+  }
+  const spec = { revisionHistoryLimit: 0, template: { spec: { containers: [container] } } }
+  const setUrl = (url) => `kubectl set env deploy/shop BACKEND_URL=${url} && kubectl rollout status deploy/shop`
+  shop.run(`kubectl create deployment cache --image=nginx && kubectl expose deployment cache --port=80
+    kubectl create deployment shop --image=acme/shop:1 --port=80 && kubectl expose deployment shop --port=80
+    kubectl patch deployment shop -p '${JSON.stringify({ spec })}' && ${setUrl('http://cache')}`)
+  shop.settle()
+  const plan = [{ run: `${setUrl('http://cash')} && sleep 40` }, { run: setUrl('http://cache') }]
+  const { remarks } = verify(shop, { plan, expect: [{ name: 'it', always: "answers('http://shop/')" }] })
+  expect(remarks.it).toContain('shop does not need cash')
+})

@@ -9,8 +9,7 @@ import type { ProgramCondition } from '../../check/model/ordinary-program.ts'
 import type { CheckFile, Expectation } from '../../check/specs/file/check-file.ts'
 import { searchPrograms } from '../../check/specs/programs/dependences.ts'
 import { withProgramFacts } from '../../check/specs/programs/start-with.ts'
-import type { Programs } from '../../check/specs/programs/trials.ts'
-import { probeFactsOf, unknownFactsOf } from '../../check/specs/programs/unknown-facts.ts'
+import { programsIn } from '../../check/specs/programs/unknown-facts.ts'
 import { chanceIn } from '../../check/specs/verdicts/lucky-requests.ts'
 import type { Verdicts } from '../../check/specs/verdicts/verdicts.ts'
 import type { World } from '../../cluster/world.ts'
@@ -19,6 +18,8 @@ import type { RunningApplication } from './application.ts'
 interface VerifiedRun extends RunningApplication {
   readonly check: CheckFile
   readonly finalWorld: World
+  /** The states with a version that a later step has replaced. */
+  readonly betweenSteps: readonly World[]
 }
 
 /** A failure without a condition has needed no fact, so the plain stand-in fails too. */
@@ -27,18 +28,12 @@ const remarkFor = (conditions: readonly ProgramCondition[]): string =>
 
 /** For each expectation that held only for some programs or by chance, a remark such as `only if web starts at once`. */
 export function programRemarks(
-  { check, initial, manifests, finalWorld }: VerifiedRun,
+  { check, initial, manifests, finalWorld, betweenSteps }: VerifiedRun,
   verdicts: Verdicts,
 ): ReadonlyMap<Expectation, string> {
   const index = indexManifests(manifests)
-  const source = { check, initial, index, afterSteps: finalWorld, rules: initial.images.rules }
-  const unknownFacts = unknownFactsOf(source)
-  const programs: Programs = {
-    seed: 1,
-    unknownFacts,
-    probeFacts: () => probeFactsOf(source, unknownFacts),
-    startWith: (facts) => withProgramFacts(initial, facts),
-  }
+  const source = { check, initial, index, afterSteps: finalWorld, betweenSteps, rules: initial.images.rules }
+  const programs = programsIn(source, (facts) => withProgramFacts(initial, facts))
   const held = check.expect.filter((_expectation, position) => verdicts.expectations[position]!.verdict === 'held')
   const { dependences, undecided } = searchPrograms(programs, [check], held)
   const remarks = dependences.flatMap(({ expectations, conditions }) =>

@@ -17,6 +17,7 @@ import {
 } from '../../check/specs/file/check-file.ts'
 import { imageChangeText, rateChangeText } from '../../check/specs/file/step-text.ts'
 import { withGeneratedVerdicts } from '../../check/specs/generate/generated-verdicts.ts'
+import { releasedVersionsFrom } from '../../check/specs/programs/calls/released-versions.ts'
 import { watchRoutes } from '../../check/specs/routes/watch-routes.ts'
 import type { CheckRun } from '../../check/specs/run/check-run.ts'
 import { TERMINAL } from '../../check/specs/run/commands.ts'
@@ -67,6 +68,7 @@ export function judgeExpectations(world: World, written: CheckFile): JudgedExpec
   const { generated: _, ...check } = written
   const { initial, manifests } = applicationIn(world)
   const routes = watchRoutes(check, world, manifests)
+  const versions = releasedVersionsFrom(world)
   const result = search({
     check,
     initialState: () => initial,
@@ -74,7 +76,10 @@ export function judgeExpectations(world: World, written: CheckFile): JudgedExpec
     seed: 1,
     hasOneSeed: true,
     endsAtFirstFailure: true,
-    onFirstRunState: routes.observe,
+    onFirstRunState(state) {
+      routes.observe(state)
+      versions.observe(state)
+    },
     onCallGraph: routes.observe,
   })
   const finalWorld = result.finalWorld!
@@ -95,7 +100,7 @@ export function judgeExpectations(world: World, written: CheckFile): JudgedExpec
     const fix = findings.find(({ object }) => object === `expect[${index}]`)?.fix
     return fix && verdict.reason ? { ...verdict, reason: `${verdict.reason}. ${fix}` } : verdict
   }
-  const remarks = programRemarks({ check, initial, manifests, finalWorld }, monitored)
+  const remarks = programRemarks({ check, initial, manifests, finalWorld, betweenSteps: versions.earlier() }, monitored)
   const withRemark = (verdict: ExpectationResult, index: number): ExpectationResult => {
     const remark = remarks.get(allExpectationsOf(written)[index] as Expectation)
     return remark ? { ...verdict, reason: [remark, verdict.reason].filter(Boolean).join('; ') } : verdict

@@ -5,6 +5,7 @@
  * The list also has the facts that a rule states, because a step may release a version that the rule does not match. They have no effect
  * where the rule applies (`engine/images/stand-in/assumed-programs.ts`).
  */
+
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Container, Pod, PodSpec } from '../../../api/types.generated.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
@@ -23,6 +24,7 @@ import type { InitialState } from '../run/check-run.ts'
 import { workloadOfPod } from '../run/pod-workload.ts'
 import { callFactsOf, probeCallFactsOf } from './call-facts.ts'
 import { shortNameOf } from './short-name.ts'
+import type { Programs } from './trials.ts'
 
 export interface ProgramSource {
   readonly check: CheckFile
@@ -89,7 +91,7 @@ const sendsRequests = ({ traffic, expect }: CheckFile): boolean =>
   traffic !== undefined || expect.flatMap(conditionsOf).some(({ view }) => view === 'requests')
 
 /** Shrinking drops the last facts first, and a report offers to state the first one. Empty if no container runs as a stand-in. */
-export function unknownFactsOf(source: ProgramSource): readonly ProgramFact[] {
+function unknownFactsOf(source: ProgramSource): readonly ProgramFact[] {
   const { check, initial } = source
   const all = containersIn(source)
   const standIns = distinctBy(
@@ -111,8 +113,15 @@ export function unknownFactsOf(source: ProgramSource): readonly ProgramFact[] {
  * The facts of servers whose probes make their calls, as a health check that asks the database does. Such a probe can also stop a bad
  * release, so these facts are tried apart from the others. Empty if no server has both a call and a probe that sends a request.
  */
-export function probeFactsOf(source: ProgramSource, unknownFacts: readonly ProgramFact[]): readonly ProgramFact[] {
+function probeFactsOf(source: ProgramSource, unknownFacts: readonly ProgramFact[]): readonly ProgramFact[] {
   const servers = unique(unknownFacts.map(({ program }) => program)).filter(({ runsToCompletion }) => !runsToCompletion)
   const calls = probeCallFactsOf(source, servers)
   return calls.length === 0 ? [] : [...unknownFacts.filter(({ type }) => type === 'startup'), ...calls]
+}
+
+/** The programs of a deployed cluster, for a Check and for the library's `verify`. */
+export function programsIn(source: ProgramSource, startWith: Programs['startWith']): Programs {
+  const unknownFacts = unknownFactsOf(source)
+  const { seed } = source.initial.replayRecording
+  return { seed, unknownFacts, probeFacts: () => probeFactsOf(source, unknownFacts), startWith }
 }
