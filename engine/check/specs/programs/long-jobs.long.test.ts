@@ -53,3 +53,16 @@ test('a wait that gives up on a slow migration has kept the order', () => {
   const spec = { duration: '2m', steps, expect: [{ always: `pods.labelled('app=web').size() == 1 || ${isMigrated}` }] }
   expect(checkPrograms(spec, server('web', PROBE, { replicas: 1 })).verdicts).toEqual(['held', 'held'])
 })
+
+test.each([300, 30])(
+  'a migration with a deadline of %i seconds may still end after the first Pod is ready',
+  (deadline) => {
+    const job = manifest('batch/v1', 'Job', 'migrate', { spec: { activeDeadlineSeconds: deadline, template: podOf() } })
+    const always = "pods.labelled('app=web').ready().size() == 0 || jobs.exists(j, j.status.?succeeded.orValue(0) > 0)"
+    const lateProbe = { readinessProbe: { ...PROBE.readinessProbe, initialDelaySeconds: 20 } }
+    const objects = [job, ...server('web', lateProbe, { replicas: 1 })]
+    expect(checkPrograms({ expect: [{ always, after: 'installStart' }] }, objects).verdicts).toEqual([
+      [expect.stringMatching(/^migrate finishes within \d\ds$/)],
+    ])
+  },
+)

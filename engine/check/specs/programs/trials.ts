@@ -6,7 +6,8 @@
  */
 
 import type { FaultKind } from '../../../search/faults/catalogue.ts'
-import type { ProgramFact } from '../../model/ordinary-program.ts'
+import { type Millis, seconds } from '../../../std/time.ts'
+import { ORDINARY_PROGRAM, type ProgramFact } from '../../model/ordinary-program.ts'
 import { retargetedSteps } from '../advice/replay.ts'
 import type { CheckFile, Expectation, Step } from '../file/check-file.ts'
 import type { CheckRun, InitialState } from '../run/check-run.ts'
@@ -115,18 +116,45 @@ export function violatedExpectationOf({ run }: ProgramFailure): Expectation | un
   return violated && !belongsToStep(violated) ? violated : undefined
 }
 
+const DEADLINE_PRECISION = seconds(5)
+
+/**
+ * Searches for a violation with programs that may be too slow for the steps. If a migration of ten minutes exceeds its Job's deadline, the
+ * run shows nothing, but one of two minutes may break the expectation. So this bisects between the times that pass and those that stop.
+ */
+function violationWithinDeadlines(
+  programs: Programs,
+  check: CheckFile,
+  facts: readonly ProgramFact[],
+): ProgramFailure | undefined {
+  const takingAtMost = (time: Millis): readonly ProgramFact[] =>
+    facts.map((fact) => (fact.type === 'startup' && fact.time > time ? { ...fact, time } : fact))
+  let passing = ORDINARY_PROGRAM.startup
+  let stopping = Math.max(...facts.map((fact) => (fact.type === 'startup' ? fact.time : 0)))
+  let time = stopping
+  do {
+    const failure = searchWith(programs, check, takingAtMost(time))
+    if (failure && violatedExpectationOf(failure)) return failure
+    if (failure) stopping = time
+    else passing = time
+    time = seconds(Math.round((passing + stopping) / seconds(2)))
+  } while (stopping - passing > DEADLINE_PRECISION)
+  return undefined
+}
+
 /** The first failure of the Check with programs that have these facts. */
 export function findProgramFailure(
   programs: Programs,
   check: CheckFile,
   facts: readonly ProgramFact[],
 ): ProgramFailure | undefined {
+  const findFailure = programs.mayStopSteps ? violationWithinDeadlines : searchWith
   for (const set of [...factSetsOf(facts), ...startOrdersOf(check, programs.startWith([])!, facts)]) {
     // The CronJob controller stops a Job without any step or fault.
     const isForServers = set.some((fact) => isShutdown(fact) && !fact.program.runsToCompletion)
     const tried = isForServers ? withOnlyShutdowns(check) : check
-    const failure = tried && searchWith(programs, tried, set)
-    if (failure && (!programs.mayStopSteps || violatedExpectationOf(failure))) return failure
+    const failure = tried && findFailure(programs, tried, set)
+    if (failure) return failure
   }
   return undefined
 }
