@@ -35,6 +35,12 @@ describe('the last Pod', () => {
     expect(verdicts).toEqual(['held', 'held'])
   })
 
+  test('it affects an error budget, because every request fails without the last Pod', () => {
+    const budgets = [{ always: "failedRequests('users') <= 10" }, { never: "errorRate('users', '10s') > 0.5" }]
+    const conditional = [expect.stringContaining('is ready before the last one stops')]
+    expect(checkPrograms({ ...DELETION, expect: budgets }, single).verdicts).toEqual([conditional, conditional])
+  })
+
   test('an expectation that measures no requests is not affected', () => {
     const expectations = [...NO_FAILURES.expect, { eventually: 'ready' }]
     expect(checkPrograms({ ...DELETION, expect: expectations }, single).verdicts[1]).toBe('held')

@@ -8,13 +8,13 @@
 import type { EndpointSlice, Pod } from '../../../api/types.generated.ts'
 import { hopsOf } from '../../../cluster/traffic/graph/call-graph.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
-import { canOneFailureViolate } from '../../../conditions/failure-bans.ts'
+import { toleratesOutage } from '../../../conditions/failure-bans.ts'
 import { objectChangesSince } from '../../../etcd/store.ts'
 import { assumedProgramOf } from '../../../images/stand-in/assumed-programs.ts'
 import type { TrafficSource } from '../../../traffic/settings.ts'
 import { isReadyReplica } from '../../deploy/monitor/workload.ts'
 import { ruleOfImage } from '../../rules/images/application-containers.ts'
-import { appliesThroughout, type Expectation } from '../file/check-file.ts'
+import { appliesThroughout, durationOf, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
 import type { CheckRun } from './check-run.ts'
 import { workloadOfPod } from './pod-workload.ts'
 
@@ -40,13 +40,15 @@ function lacksReplacement({ world }: CheckRun, workload: string): boolean {
 const reachesPod = (world: World, source: TrafficSource, { metadata }: Pod): boolean =>
   hopsOf(world, source).some((hop) => hop.type === 'server' && hop.listener.record.pod.metadata.uid === metadata.uid)
 
-/** Whether the expectation allows no failed request of a source whose requests get to the Pod. */
-function bansFailuresAt(world: World, expectation: Expectation, pod: Pod): boolean {
+/** Whether the expectation measures a source whose requests get to the Pod, and could be violated if all of them failed. */
+function dependsOnPod({ world, check }: CheckRun, expectation: Expectation, pod: Pod): boolean {
   if (!appliesThroughout(expectation)) return false
   const { condition, is } = expectation
+  const measuredNames = trafficQueriesOf(expectation).map(({ source }) => source)
   return world.traffic!.sources.some(
     ({ source }) =>
-      canOneFailureViolate(condition, is === 'always', { name: source.name, peakRate: source.rate }) &&
+      measuredNames.includes(source.name) &&
+      !toleratesOutage(condition, is === 'always', { name: source.name, peakRate: source.rate }, durationOf(check)) &&
       reachesPod(world, source, pod),
   )
 }
@@ -64,7 +66,6 @@ export function observeLastPods(run: CheckRun, before: World): void {
     const workload = workloadOfPod(world, pod)
     if (!hasUnstatedStart(run, workload, pod) || !lacksReplacement(run, workload)) continue
     for (const monitor of monitors)
-      if (bansFailuresAt(world, monitor.expectation, pod))
-        monitor.unconfirmed ??= { type: 'served-by-last-pod', workload }
+      if (dependsOnPod(run, monitor.expectation, pod)) monitor.unconfirmed ??= { type: 'served-by-last-pod', workload }
   }
 }
