@@ -13,7 +13,7 @@ import { type Millis, seconds } from '../std/time.ts'
 import type { CelCondition } from './expression.ts'
 import { allNodes, CLUSTER_FUNCTIONS, freeNames, isCallOf } from './functions/syntax.ts'
 import { isTrafficMetric, type TrafficQuery, trafficCallsIn } from './functions/traffic-queries.ts'
-import { needsOnlyOneOperand, operandsOf, type Term } from './terms.ts'
+import { needsOnlyOneOperand, subtermsOf, type Term } from './terms.ts'
 
 export interface MeasuredSource {
   readonly name: string
@@ -67,7 +67,7 @@ function valuesWith({ source }: CelCondition, failing: Failures | undefined): Va
 function isSatisfied(term: Term, valueOfNode: ValueOfNode): boolean {
   const value = valueOfNode(term.node)
   if (value !== undefined) return value === term.expected
-  const operands = operandsOf(term).map((operand) => isSatisfied(operand, valueOfNode))
+  const operands = subtermsOf(term).map((operand) => isSatisfied(operand, valueOfNode))
   return needsOnlyOneOperand(term) ? operands.includes(true) : operands.length > 0 && !operands.includes(false)
 }
 
@@ -83,7 +83,7 @@ export function canOneFailureViolate(condition: CelCondition, expected: boolean,
   const canViolate = (term: Term): boolean => {
     // In `failedRequests('web') == 0 || failedRequests('web') < 10`, the second operand makes up for the first.
     if (isSatisfied(term, withFailure)) return false
-    const operands = operandsOf(term)
+    const operands = subtermsOf(term)
     if (operands.length > 0) return operands.some(canViolate)
     return withoutFailure(term.node) === term.expected && withFailure(term.node) === !term.expected
   }

@@ -2,7 +2,9 @@
  * Splits a condition into its terms, which are the parts that the logical operators join, and says which value each should have. For
  * example, `always: "!(a > 0) && b"` wants `a > 0` to be false and `b` to be true. So does `never: a > 0 || !b`.
  */
+
 import type { Node } from '../lang/cel/parser.ts'
+import { listRequiredEmpty } from './functions/empty-list.ts'
 import { isCallOf } from './functions/syntax.ts'
 
 /** A condition or a part of one. */
@@ -23,7 +25,7 @@ const predicateOf = (node: Node): Node | undefined =>
   node.kind === 'walk' && ['all', 'exists'].includes(node.name) ? node.steps[0] : undefined
 
 /** The operands of the outermost logical operator. There are none if the term has no such operator, as in `a > 0`. */
-export function operandsOf({ node, expected }: Term): readonly Term[] {
+export function subtermsOf({ node, expected }: Term): readonly Term[] {
   const predicate = predicateOf(node)
   if (predicate) return [{ node: predicate, expected }]
   if (node.kind !== 'call') return []
@@ -49,7 +51,18 @@ export const needsOnlyOneOperand = ({ node, expected }: Term): boolean => isCall
 
 /** The smallest terms, which contain no further logical operator. */
 export function termsOf(node: Node, expected: boolean): readonly Term[] {
-  const operands = operandsOf({ node, expected })
+  const operands = subtermsOf({ node, expected })
   if (operands.length === 0) return [{ node, expected }]
   return operands.flatMap((operand) => termsOf(operand.node, operand.expected))
 }
+
+/**
+ * Like `termsOf`, but it also splits the predicate of a filter whose result must be empty. So `pods.filter(p, P).size() == 0` has the same
+ * terms as `!pods.exists(p, P)`.
+ */
+export const termsThroughFiltersOf = (root: Node, wanted: boolean): readonly Term[] =>
+  termsOf(root, wanted).flatMap((term) => {
+    const empty = listRequiredEmpty(term.node, term.expected)
+    const isFilter = empty?.kind === 'walk' && empty.name === 'filter'
+    return isFilter ? termsThroughFiltersOf(empty.steps[0]!, false) : term
+  })

@@ -4,6 +4,7 @@
  * For example, a stand-in is never OOMKilled under a limit of 16Mi, and a HorizontalPodAutoscaler with a memory target never adds a
  * replica for it. With `images: [{match: acme/web, memory: 200Mi}]`, both can happen.
  */
+
 import { isDeleting, type KubeObject } from '../../../../api/object.ts'
 import { allContainers } from '../../../../api/pod-template.ts'
 import { AUTOSCALERS, scaleTargetTitle } from '../../../../api/scale-target.ts'
@@ -11,12 +12,13 @@ import type { Container, Deployment, HorizontalPodAutoscaler, Pod } from '../../
 import { imageSettingsOf } from '../../../../cluster/configure-images.ts'
 import { allPods, type World } from '../../../../cluster/world.ts'
 import { allWorkloads, type Snapshot } from '../../../../conditions/functions/objects.ts'
-import { celSource, isCallOf } from '../../../../conditions/functions/syntax.ts'
+import { allNodes, isCallOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
 import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
-import { type Term, termsOf } from '../../../../conditions/terms.ts'
+import { type Term, termsThroughFiltersOf } from '../../../../conditions/terms.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { withoutTagAndDigest } from '../../../../images/registry/image-reference.ts'
 import type { ImageRule } from '../../../../images/registry/image-settings.ts'
+import type { Node } from '../../../../lang/cel/parser.ts'
 import { standInOf } from '../../../../node/programs/program-registry.ts'
 import { isApplicationPod } from '../../../../search/faults/targets.ts'
 import type { AssumedMemory } from '../../../findings/checks/unmodelled.ts'
@@ -49,16 +51,24 @@ function assumedMemoryIn(world: World, pod: Pod, containers: readonly Container[
 const podsOfWorkloads = (world: World, workloads: readonly string[]): readonly Pod[] =>
   allPods(world).filter((pod) => workloads.includes(workloadOfPod(world, pod)))
 
-/** `reason == 'OOMKilled'` requires a lack of memory if it is expected to be true, and `reason != 'OOMKilled'` if it is expected to be false. */
-const requiresMatch = ({ node, expected }: Term): boolean => isCallOf(node, expected ? '_==_' : '_!=_')
+const namesLackOfMemory = (root: Node): boolean =>
+  allNodes(root).some((node) => LACK_OF_MEMORY.test(stringLiteral(node) ?? ''))
+
+/**
+ * `reason == 'OOMKilled'` requires a lack of memory if it is expected to be true, and `reason != 'OOMKilled'` if it is expected to be false.
+ * A term that has the reason inside a macro, as `pods.filter(p, ...).size() == 1` does, is not known to require it.
+ */
+const requiresMatch = ({ node, expected }: Term): boolean =>
+  isCallOf(node, expected ? '_==_' : '_!=_') &&
+  !allNodes(node).some((part) => part.kind === 'walk' && namesLackOfMemory(part))
 
 /** An expectation may also require a lack of memory, as a test of a limit does. If that held, the kill has happened. */
 function bansLackOfMemory(expectation: StateExpectation): boolean {
   const { source, text } = requiredConditionOf(expectation)
   const expected = expectation.is !== 'never'
   if (!('root' in source)) return !expected && LACK_OF_MEMORY.test(text)
-  return termsOf(source.root, expected).some(
-    (term) => LACK_OF_MEMORY.test(celSource(term.node)) && !requiresMatch(term),
+  return termsThroughFiltersOf(source.root, expected).some(
+    (term) => namesLackOfMemory(term.node) && !requiresMatch(term),
   )
 }
 

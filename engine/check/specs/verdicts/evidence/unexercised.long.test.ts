@@ -45,6 +45,15 @@ test.each([
   expect(outcomesOf({ images, expect: alwaysYaml(...conditions) }, manifests)).toEqual([outcome, outcome, HELD, HELD])
 })
 
+test('a ban on kills for lack of memory depends on the memory, however it is written', () => {
+  const isKilled = "c.?lastState.?terminated.?reason.orValue('') == 'OOMKilled'"
+  const killed = `pods.filter(p, p.status.?containerStatuses.orValue([]).exists(c, ${isKilled}))`
+  const conditions = [`${killed}.size() == 0`, `size(${killed}) < 2`, `${killed}.map(p, p.metadata.name).size() == 0`]
+  expect(outcomesOf({ expect: alwaysYaml(...conditions) }, serverYaml('web'))).toEqual(
+    conditions.map(() => expect.stringMatching(/^undecided it depends on the memory/)),
+  )
+})
+
 test('an expectation that requires a kill for lack of memory needs only the memory of the image that is killed', () => {
   const isKilled = "c.?lastState.?terminated.?reason.orValue('') == 'OOMKilled'"
   const check = {

@@ -9,7 +9,7 @@ import { listRequiredEmpty } from '../../../../conditions/functions/empty-list.t
 import { allNodes, celSource, isCallOf, operandsOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
 import type { NameMismatch } from '../../../../conditions/problems/name-mismatch.ts'
 import { objectsSeenBy } from '../../../../conditions/seen-objects.ts'
-import { termsOf } from '../../../../conditions/terms.ts'
+import { termsThroughFiltersOf } from '../../../../conditions/terms.ts'
 import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { isMap } from '../../../../std/json-value.ts'
 import { unique } from '../../../../std/lists.ts'
@@ -25,11 +25,8 @@ const TEXT_TESTS: Readonly<Record<string, (text: string, value: string) => boole
 
 /** The comparisons that must find no match for `root` to have the value `wanted`. */
 const bansIn = (root: Node, wanted: boolean): readonly Call[] =>
-  termsOf(root, wanted).flatMap(({ node, expected }) => {
-    if (node.kind !== 'call') return []
-    const empty = listRequiredEmpty(node, expected)
-    // The first step of `filter` is its predicate, which no item may then meet.
-    if (empty) return empty.kind === 'walk' && empty.name === 'filter' ? bansIn(empty.steps[0]!, false) : []
+  termsThroughFiltersOf(root, wanted).flatMap(({ node, expected }) => {
+    if (node.kind !== 'call' || listRequiredEmpty(node, expected)) return []
     return isCallOf(node, ...(expected ? ['_!=_'] : ['_==_', '@in', ...Object.keys(TEXT_TESTS)])) ? [node] : []
   })
 
