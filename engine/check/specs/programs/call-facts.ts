@@ -6,7 +6,7 @@ import { configureImages } from '../../../cluster/configure-images.ts'
 import { isOutsideName, isPrivateName, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { portsNamedBy } from '../../../node/programs/stand-in/ports.ts'
-import { namesHost, REQUEST_WITH_CALLS } from '../../../node/programs/stand-in/probed-request.ts'
+import { namesHost } from '../../../node/programs/stand-in/probed-request.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
@@ -163,6 +163,5 @@ export function callFactsOf(source: ProgramSource, programs: readonly Program[])
 /** The same calls, as the probes of servers may make them. */
 export const probeCallFactsOf = (source: ProgramSource, servers: readonly Program[]): readonly CallFact[] =>
   callsOf(source, servers)
-    .map((call) => (call.probedHost ? { ...call, probePaths: [...call.probePaths, REQUEST_WITH_CALLS.path] } : call))
-    .filter(({ probePaths }) => probePaths.length > 0)
+    .filter(({ probePaths, probedHost }) => probePaths.length > 0 || probedHost !== undefined)
     .map((call) => ({ ...call, isOfProbes: true }))

@@ -88,6 +88,12 @@ describe('probes that make calls', () => {
     expect(checkPrograms(NO_RESTARTS, objects({ exec: { command } })).verdicts).toEqual([verdict])
   })
 
+  test('the advice for a command that asks a server does not say that the requests of users call nothing', () => {
+    const { text } = checkPrograms(NO_RESTARTS, objects({ exec: { command: ['redis-cli', '-h', 'cache', 'ping'] } }))
+    const images = parse(/write `images: (.*)`/.exec(text)[1])
+    expect(images).toEqual([{ match: WEB, paths: { '/*': { calls: ['http://cache/'] } } }])
+  })
+
   test('a probe that only connects calls nothing', () => {
     expect(checkPrograms(NO_RESTARTS, objects({ tcpSocket: { port: 80 } })).verdicts).toEqual(['held'])
   })
