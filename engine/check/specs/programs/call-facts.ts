@@ -6,7 +6,7 @@ import { configureImages } from '../../../cluster/configure-images.ts'
 import { isOutsideName, isPrivateName, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { portsNamedBy } from '../../../node/programs/stand-in/ports.ts'
-import { namesHost } from '../../../node/programs/stand-in/probed-request.ts'
+import { commandNamesHost } from '../../../node/programs/stand-in/probed-request.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { titleOf } from '../../model/identity.ts'
 import type { ManifestIndex } from '../../model/inventory.ts'
@@ -91,7 +91,7 @@ function sidecarOf({ host, port, callees: [callee] }: NamedCall): CallCircumstan
 
 function probedHostOf({ from, host }: NamedCall): CallCircumstances {
   const commands = probeCommandsOf(from)
-  return host !== 'localhost' && commands.some((command) => namesHost(command, host)) ? { probedHost: host } : {}
+  return host !== 'localhost' && commands.some((command) => commandNamesHost(command, host)) ? { probedHost: host } : {}
 }
 
 /** A name such as `api.stripe.com` does not tell whether its address is private, so no pass may rest on an `ipBlock` of a private range. */

@@ -12,7 +12,7 @@ import { processById } from '../../runtime/cri.ts'
 import { drawResponse, failureText } from '../../traffic/single-request.ts'
 import type { NodeHost, NodeProgram } from '../node-host.ts'
 import { shell } from '../shell.ts'
-import { namesHost, type ProbedRequest, probedRequestOf, REQUEST_WITH_CALLS } from './probed-request.ts'
+import { commandNamesHost, type ProbedRequest, probedRequestOf, REQUEST_WITH_CALLS } from './probed-request.ts'
 import { runsToCompletion } from './server.ts'
 import { hasStarted } from './started.ts'
 
@@ -26,7 +26,7 @@ const STARTING: ProgramOutput = { stderr: 'the application is still starting', e
 
 function requestOf(host: NodeHost): ProbedRequest | undefined {
   const { probedHosts = [] } = host.nodeState().running.standIn?.assumed ?? {}
-  return probedHosts.some((name) => namesHost(host.argv, name)) ? REQUEST_WITH_CALLS : probedRequestOf(host.argv)
+  return probedHosts.some((name) => commandNamesHost(host.argv, name)) ? REQUEST_WITH_CALLS : probedRequestOf(host.argv)
 }
 
 /** The state is the result of a probe that waits for its response. */

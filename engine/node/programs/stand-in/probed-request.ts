@@ -43,10 +43,16 @@ export function pathProbedBy({ httpGet, grpc, exec }: Probe = {}): string | unde
   return grpc ? HEALTH_CHECK : probedRequestOf(exec?.command ?? [])?.path
 }
 
-/** Whether the command has the host as a word, as `pg_isready -h db` has `db`. */
-export const namesHost = (argv: readonly string[], host: string): boolean =>
+/** The path of a file or of a URL. It starts at a single `/`, and `/dev/tcp/HOST/PORT` is bash's name for a connection. */
+const PATH = /(?<!\/)\/(?!\/)[\w./-]*/g
+const CONNECTION_PATH = /\/dev\/(?:tcp|udp)\//g
+
+/** Whether the command has the host as a word outside of any path. `pg_isready -h db` names `db`, and `test -f /db/ready` does not. */
+export const commandNamesHost = (argv: readonly string[], host: string): boolean =>
   argv
     .join(' ')
+    .replace(CONNECTION_PATH, ' ')
+    .replace(PATH, ' ')
     .split(/[^\w.-]+/)
     .includes(host)
 
