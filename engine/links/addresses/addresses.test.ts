@@ -51,6 +51,12 @@ test.each([
   'server=puma',
   'restic backup --host web /data',
   '/usr/bin/restic forget \\\n  --host=web \\\n  --keep-last 3',
+  'RESTIC_PASSWORD=$(cat /password) restic backup --host web /data',
+  'sudo restic --repo /backup forget --host web',
+  'flock /tmp/lock restic backup --host web /data',
+  'timeout -s KILL 1h restic backup --host web /data',
+  'exec restic "$@" --host web',
+  'sudo zabbix_sender --host web',
   'RESTIC_HOST=web',
   'db_host=db\nenable_db=off',
 ])('%j names no destination', (text) => {

@@ -19,17 +19,25 @@ const COMMAND = /(?:\\\r?\n|(?! -- )[^;&|\n])+/g
 /** What opens a nested command, and is attached to its first word: a quote, `(`, or `output=$(`. */
 const OPENING = /^(?:\w+="?(?=\$\(|`))?["'$(`]*/
 
-/** The keywords of the shell that a command may follow, and the programs that run their arguments as a command. */
-const KEYWORD_OR_WRAPPER =
-  /^(?:[!{]|if|then|elif|else|while|until|do|exec|time|(?:\S*\/)?(?:env|nice|ionice|timeout|sh|bash))$/
+/** The subcommands of restic that have the flag. `@` is what remains of `"$@"`. */
+const SUBCOMMAND = /^(?:backup|copy|dump|find|forget|key|ls|mount|repair|restore|rewrite|snapshots|stats|tag|@"?)$/
 
-/** An assignment such as `TZ=UTC`, or a flag or a number for a wrapper, as in `nice -n 19`. */
-const SETTING = /^(?:\w+=|-|\d)/
-
-/** The program that a command runs. In `pg_dump -U restic`, that is `pg_dump`. */
-function programOf(command: string): string {
-  const words = command.split(/[\s\\]+/).map((word) => word.replace(OPENING, ''))
-  return words.find((word) => word !== '' && !KEYWORD_OR_WRAPPER.test(word) && !SETTING.test(word)) ?? ''
+/**
+ * Anything may precede the program, such as `sudo` or an assignment. The word `restic` is also a common name of a user or a folder, as in
+ * `pg_dump -U restic`, so it counts only as the first word, or before a subcommand.
+ */
+function runsRecordingProgram(command: string): boolean {
+  const words = command
+    .split(/[\s\\]+/)
+    .map((word) => word.replace(OPENING, ''))
+    .filter(Boolean)
+  const position = words.findIndex(onlyRecordsHost)
+  if (position < 0) return false
+  return (
+    position === 0 ||
+    !words[position]!.includes('restic') ||
+    words.slice(position + 1).some((word) => SUBCOMMAND.test(word))
+  )
 }
 
 const FLAG_AND_VALUE = /(?<=\s)--host(?:=| +)[^\s\\]+/g
@@ -38,6 +46,6 @@ const FLAG_AND_VALUE = /(?<=\s)--host(?:=| +)[^\s\\]+/g
 export function withoutRecordedHosts(script: string): string {
   if (!script.includes('--host')) return script
   return script.replace(COMMAND, (command) =>
-    onlyRecordsHost(programOf(command)) ? command.replace(FLAG_AND_VALUE, '') : command,
+    runsRecordingProgram(command) ? command.replace(FLAG_AND_VALUE, '') : command,
   )
 }
