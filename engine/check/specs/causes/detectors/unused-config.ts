@@ -19,10 +19,18 @@ const edgeTo = (source: KubeObject, { kind, metadata }: KubeObject): NameEdge | 
 
 const keysOf = (object: KubeObject): string => dataKeysOf(object).toSorted().join()
 
-/** The other objects of its kind and namespace that have the same keys. */
+/** `site` for `site-v2`, `site-7f3a`, `site2` and `site-old`. */
+const withoutVersion = (name: string): string => name.replace(/[-.](?:old|[a-z]*\d[a-z\d]*)$|\d+$/, '')
+
+/** Equal keys alone prove little, because unrelated Secrets often have `password` or `tls.crt`. */
+const isNewVersionOf = (config: KubeObject, old: KubeObject): boolean =>
+  config.metadata.name !== old.metadata.name &&
+  config.metadata.name.includes(withoutVersion(old.metadata.name)) &&
+  keysOf(config) === keysOf(old)
+
 const otherVersionsOf = (world: World, config: KubeObject): readonly KubeObject[] =>
-  listObjects(storeOf(world), fieldOf(config).object.resource, config.metadata.namespace).filter(
-    (one) => one.metadata.name !== config.metadata.name && keysOf(one) === keysOf(config),
+  listObjects(storeOf(world), fieldOf(config).object.resource, config.metadata.namespace).filter((old) =>
+    isNewVersionOf(config, old),
   )
 
 const isUsed = (world: World, config: KubeObject): boolean =>
