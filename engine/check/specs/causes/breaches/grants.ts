@@ -77,7 +77,7 @@ const unbinding = ({ binding, subject }: Grant): Edit =>
 
 function revokedVerbsOf(verb: string, bannedVerb: string): readonly string[] {
   if (bannedVerb === '*') return unique([verb, ...ALL_VERBS])
-  return verb === 'get' || bannedVerb === 'get' ? READ_VERBS : [verb]
+  return verb === 'get' ? READ_VERBS : [verb]
 }
 
 function narrowing(grant: Grant, request: Attributes, bannedVerb: string): Edit {

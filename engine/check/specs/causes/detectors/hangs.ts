@@ -2,11 +2,12 @@
 
 import { keyOf } from '../../../../api/object.ts'
 import type { Container, Pod, Probe } from '../../../../api/types.generated.ts'
-import { storeOf, type World } from '../../../../cluster/world.ts'
+import type { World } from '../../../../cluster/world.ts'
+import { killsOf } from '../../../../diagnosis/lookup/container-kills.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { noticesHang } from '../../../../diagnosis/outages/containers.ts'
 import { code, named } from '../../../../diagnosis/text/cause-text.ts'
-import { listObjects } from '../../../../etcd/store.ts'
+import { gracePeriodOf } from '../../../../kinds/core/pod/lifecycle.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom, containerField, type ObjectField, podField, setTo } from '../words/causes.ts'
@@ -32,17 +33,13 @@ function quickProbeEdits(blamed: ObjectField, probe: Probe | undefined, model: P
 
 const SHORT_GRACE_PERIODS = [10, 2]
 
-const hasFailedLiveness = (world: World, { metadata }: Pod, { name }: Container): boolean =>
-  listObjects(storeOf(world), 'events', metadata.namespace).some(
-    (event) =>
-      jsonAtPath(event, 'involvedObject', 'uid') === metadata.uid &&
-      String(jsonAtPath(event, 'message')).startsWith(`Container ${name} failed liveness probe`),
-  )
+const hasFailedLiveness = (world: World, pod: Pod, { name }: Container): boolean =>
+  killsOf(world, pod, name).some(({ reason }) => reason === 'liveness-probe')
 
 /** The liveness probe has noticed the hang, and the kubelet's wait for the container to exit is the longer part of the delay. */
 function gracePeriodCause(world: World, pod: Pod, container: Container): RunCause | undefined {
   const { periodSeconds = 10, failureThreshold = 3, terminationGracePeriodSeconds: own } = container.livenessProbe ?? {}
-  const grace = own ?? pod.spec.terminationGracePeriodSeconds ?? 30
+  const grace = own ?? gracePeriodOf(pod)
   if (grace <= periodSeconds * failureThreshold || !hasFailedLiveness(world, pod, container)) return undefined
   const ofProbe = containerField(world, pod, container, 'livenessProbe', 'terminationGracePeriodSeconds')
   const blamed = own === undefined ? podField(world, pod, 'terminationGracePeriodSeconds') : ofProbe

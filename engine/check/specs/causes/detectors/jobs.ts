@@ -5,6 +5,7 @@ import { podTemplatePathOf } from '../../../../api/pod-template.ts'
 import type { CronJob, Job } from '../../../../api/types.generated.ts'
 import { storeOf } from '../../../../cluster/world.ts'
 import { nextTime } from '../../../../controllers/cronjob/next-time.ts'
+import { isFinishedJob } from '../../../../controllers/job/job.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
@@ -125,9 +126,7 @@ export function withRetriesAfterDeadline({ world }: Past, cause: RunCause | unde
   if (cause?.type !== 'pod-deadline-exceeded' || !cause.object || !cause.field) return cause
   const workload = storedObject(storeOf(world), cause.object)
   const job = (listObjects(storeOf(world), 'jobs.batch') as readonly Job[]).find(
-    (one) =>
-      topWorkloadOf(world, one).metadata.uid === workload?.metadata.uid &&
-      !one.status?.conditions?.some(({ type }) => type === 'Complete' || type === 'Failed'),
+    (one) => topWorkloadOf(world, one).metadata.uid === workload?.metadata.uid && !isFinishedJob(one),
   )
   if (!workload || !job || job.spec.activeDeadlineSeconds !== undefined) return cause
   const ofPod = { object: cause.object, field: cause.field }
