@@ -10,7 +10,7 @@ import type { CheckFile, Expectation } from '../../check/specs/file/check-file.t
 import { searchPrograms } from '../../check/specs/programs/dependences.ts'
 import { withProgramFacts } from '../../check/specs/programs/start-with.ts'
 import { programsIn } from '../../check/specs/programs/unknown-facts.ts'
-import { chanceIn } from '../../check/specs/verdicts/lucky-requests.ts'
+import { chanceBehindVerdict } from '../../check/specs/verdicts/lucky-requests.ts'
 import type { Verdicts } from '../../check/specs/verdicts/verdicts.ts'
 import type { World } from '../../cluster/world.ts'
 import type { RunningApplication } from './application.ts'
@@ -43,7 +43,7 @@ export function programRemarks(
     ([expectation, reason]) => [expectation, onlyIfText([undecidedClause(reason)])] as const,
   )
   const lucky = check.expect.flatMap((expectation, position) => {
-    const chance = chanceIn(verdicts, check, position)
+    const chance = chanceBehindVerdict(verdicts, check, position)
     return chance ? [[expectation, onlyIfText([chanceClause(chance)])] as const] : []
   })
   // As in a Check, a condition on a program takes the place of one on chance.

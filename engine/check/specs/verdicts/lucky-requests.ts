@@ -12,7 +12,7 @@ import type { LocateInCheck } from '../file/locate.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { trafficResultsOf } from './metrics/traffic-measurements.ts'
 
-function chanceFor(
+function chanceInTraffic(
   expectation: Expectation,
   check: CheckFile,
   traffic: CheckOutcome['traffic'],
@@ -33,14 +33,14 @@ function chanceFor(
 }
 
 /** @param position That of the expectation in the Check. */
-export function chanceIn(
+export function chanceBehindVerdict(
   outcome: Pick<CheckOutcome, 'expectations' | 'traffic'>,
   check: CheckFile,
   position: number,
 ): ChanceDependentVerdict | undefined {
   const { verdict, onlyIf } = outcome.expectations[position]!
   // The fix for a condition on a program usually ends the race too, so one condition is enough.
-  return verdict === 'held' && !onlyIf ? chanceFor(check.expect[position]!, check, outcome.traffic) : undefined
+  return verdict === 'held' && !onlyIf ? chanceInTraffic(check.expect[position]!, check, outcome.traffic) : undefined
 }
 
 /** The luck that a run has needed to pass, for the first of its judged expectations that has needed any. */
@@ -49,12 +49,12 @@ export function chanceInRun(run: CheckRun): ChanceDependentVerdict | undefined {
   const traffic = trafficResultsOf(run)
   return check.expect
     .filter((expectation) => !check.alreadyBroken?.includes(expectation))
-    .map((expectation) => chanceFor(expectation, check, traffic))
+    .map((expectation) => chanceInTraffic(expectation, check, traffic))
     .find(Boolean)
 }
 
 export function withLuckyRequests(outcome: CheckOutcome, check: CheckFile, locate: LocateInCheck): CheckOutcome {
-  const chances = check.expect.map((_expectation, position) => chanceIn(outcome, check, position))
+  const chances = check.expect.map((_expectation, position) => chanceBehindVerdict(outcome, check, position))
   const findings = chances.flatMap((chance, position) =>
     chance ? createFinding(checkConditionalRule, locate(check.expect[position]!.path), chance) : [],
   )
