@@ -1,9 +1,12 @@
-/** Writes a kubeconfig with one context, in a folder that only this user can open. The folder is also removed after Ctrl-C. */
+/**
+ * Writes a kubeconfig with one context, in a folder that only this user can open. It gives kubectl what no flag can, such as another login
+ * plugin, and what other users must not see on a command line, such as a password in the server's URL. The folder is also removed after Ctrl-C.
+ */
 import { tmpdir } from 'node:os'
 import { resolve } from 'node:path'
 import type { JsonObject } from '../../engine/std/json-value.ts'
+import { createTemporaryFolder, removeAbandoned } from '../disk/temporary.ts'
 import { writeFiles } from '../disk/write-files.ts'
-import { createTemporaryFolder, removeAbandoned } from '../fetch/temporary.ts'
 
 /** The cluster and the user of a context, written as in a kubeconfig. */
 export interface KubeconfigEntries {
@@ -38,6 +41,7 @@ export function temporaryKubeconfig({ cluster, user }: KubeconfigEntries): Chose
     users: [{ name: NAME, user }],
     contexts: [{ name: NAME, context: { cluster: NAME, user: NAME } }],
   }
+  // A process that was killed could not remove its own folder.
   removeAbandoned(tmpdir())
   const { folder, remove } = createTemporaryFolder()
   const path = resolve(folder.path, 'config')

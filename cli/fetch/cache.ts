@@ -12,7 +12,7 @@ import { homedir } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import type { RemoteSource } from '../../engine/check/model/remote-source.ts'
 import { UsageError } from '../command.ts'
-import { temporaryName } from './temporary.ts'
+import { temporaryName } from '../disk/temporary.ts'
 import { isExactVersion } from './versions.ts'
 
 /** By relative path: the contents of a file, or the target of a symbolic link. */

@@ -2,6 +2,7 @@
 import { tmpdir } from 'node:os'
 import type { FileTree } from '../../engine/check/model/file-tree.ts'
 import { type RemoteSource, sourceText } from '../../engine/check/model/remote-source.ts'
+import { removeAbandoned } from '../disk/temporary.ts'
 import { type Copy, keyOf, readEntry, sizeOf, storeEntry } from './cache.ts'
 import type { Network } from './connect.ts'
 import { download, isPinned } from './download.ts'
@@ -9,7 +10,6 @@ import { FetchFailure, unavailable } from './failure.ts'
 import { LIMITS, MEBIBYTE } from './limits.ts'
 import { type Failures, withCache } from './mount.ts'
 import { type Session, startSession } from './session.ts'
-import { removeAbandoned } from './temporary.ts'
 
 export type Outcome = { readonly source: RemoteSource } & (
   | { readonly state: 'downloaded' | 'cached'; readonly version: string; readonly warning?: string }

@@ -1,5 +1,6 @@
 /** Downloads one commit of a git repository. Its files are read from the object store: nothing is checked out. */
 import type { GitSource } from '../../engine/check/model/remote-source.ts'
+import { withTemporaryFolder } from '../disk/temporary.ts'
 import type { Contents, Copy } from './cache.ts'
 import type { Network } from './connect.ts'
 import { type FetchFailure, notFound, unavailable } from './failure.ts'
@@ -7,7 +8,6 @@ import { type Git, runGit } from './git-process.ts'
 import { type FetchedCommit, listSubmodules, withSubmodules } from './git-submodules.ts'
 import { withRemote } from './git-transport.ts'
 import { requireUnpackable } from './limits.ts'
-import { withTemporaryFolder } from './temporary.ts'
 import { selectVersion } from './versions.ts'
 
 const COMMIT = /^[\da-f]{7,40}$/i

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { removeAbandoned, temporaryName } from './temporary.ts'
+import { removeAbandoned, temporaryName } from '../disk/temporary.ts'
 import { serve, temporaryFolder } from './test-servers.ts'
 
 const COMMAND = fileURLToPath(new URL('../bin/kubefold.js', import.meta.url))
