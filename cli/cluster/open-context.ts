@@ -1,6 +1,8 @@
 /** Connects to the cluster of a kubeconfig context, shows the progress while it is read, and then tells why requests have failed. */
+
 import { clusterNameOf } from '../../engine/check/model/cluster-snapshot.ts'
 import { counted } from '../../engine/std/plural.ts'
+import { deliverSignals } from '../disk/hold-signals.ts'
 import { errorText, printable } from '../printable.ts'
 import { startTimedProgress } from '../progress.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
@@ -27,6 +29,7 @@ export async function withContext<Result>(program: KubectlProgram, reading: Cont
   } finally {
     progress.end()
     connected.close()
+    await deliverSignals()
     for (const cause of [...connected.failureCauses].slice(0, MAX_SHOWN_CAUSES))
       console.error(errorText(`A request to ${cluster} failed: ${cause}.`))
   }

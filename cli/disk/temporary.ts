@@ -1,10 +1,12 @@
 /** The temporary files and folders of a fetch, or of a connection to a cluster. They are removed when it is interrupted, or by the next one if it was killed. */
+
 import type { ChildProcess } from 'node:child_process'
 import { createHash, randomUUID } from 'node:crypto'
 import { lstatSync, mkdirSync, readdirSync, readlinkSync, rmSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ENDING_SIGNALS, raiseAgain } from '../signals.ts'
+import { deliverSignals, holdSignals } from './hold-signals.ts'
 
 /** No download takes this long. */
 const ABANDONED_AFTER_MILLIS = 24 * 60 * 60 * 1000
@@ -84,7 +86,13 @@ function onSignal(signal: NodeJS.Signals): void {
   raiseAgain(signal)
 }
 
-/** The caller must call `remove`, unless the process ends first. */
+/** The listeners of `release` may have caught a signal that is not delivered yet, which would be lost with them. */
+function releaseKeepingSignals(folder: TemporaryFolder): void {
+  holdSignals()
+  release(folder)
+}
+
+/** The caller must call `remove`, unless the process ends first. Before long synchronous work, it must then await `deliverSignals`. */
 export function createTemporaryFolder(): { readonly folder: TemporaryFolder; readonly remove: () => void } {
   const folder: TemporaryFolder = { path: join(tmpdir(), temporaryName()), writers: new Set() }
   if (inUse.size === 0) {
@@ -95,10 +103,10 @@ export function createTemporaryFolder(): { readonly folder: TemporaryFolder; rea
   try {
     mkdirSync(folder.path, { mode: 0o700 })
   } catch (error) {
-    release(folder)
+    releaseKeepingSignals(folder)
     throw error
   }
-  return { folder, remove: () => release(folder) }
+  return { folder, remove: () => releaseKeepingSignals(folder) }
 }
 
 export async function withTemporaryFolder<Result>(use: (folder: TemporaryFolder) => Promise<Result>): Promise<Result> {
@@ -107,5 +115,6 @@ export async function withTemporaryFolder<Result>(use: (folder: TemporaryFolder)
     return await use(folder)
   } finally {
     remove()
+    await deliverSignals()
   }
 }
