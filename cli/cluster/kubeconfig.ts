@@ -103,7 +103,8 @@ export async function findContext(program: KubectlProgram, { context, kubeconfig
   const user = entryOf(view, 'user')
   return {
     name,
-    namespace: namespace || 'default',
+    // kubectl takes the Pod's namespace even for a context that names another cluster.
+    namespace: namespace || inPod?.namespace || 'default',
     flags,
     cluster,
     user,

@@ -192,6 +192,17 @@ describe.each(['old', 'new'])('with the %s kubectl', (age) => {
   })
 })
 
+test('in a Pod, a context without a namespace has that of the Pod', async () => {
+  SERVICE_ACCOUNT.folder = writeFiles(inHome('pod'), { ...ADMIN, namespace: 'runners' })
+  vi.stubEnv('KUBERNETES_SERVICE_HOST', 'localhost')
+  vi.stubEnv('KUBERNETES_SERVICE_PORT', new URL(direct).port)
+  const kubeconfig = kubeconfigWith(ADMIN)
+  execFileSync('kubectl', ['config', 'unset', 'contexts.prod.namespace', `--kubeconfig=${kubeconfig}`])
+  const client = await clientFor(kubeconfig)
+  client.close()
+  expect(client.namespace).toBe('runners')
+})
+
 test('a plugin gets the same input as from kubectl', async () => {
   const extensions = [{ name: 'client.authentication.k8s.io/exec', extension: { audience: 'prod' } }]
   const user = pluginUser(ADMIN, { provideClusterInfo: true })
