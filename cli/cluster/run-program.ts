@@ -5,6 +5,7 @@
  */
 
 import { spawn } from 'node:child_process'
+import type { Socket } from 'node:net'
 import { withoutUrlCredentials } from '../../engine/check/load/secrets/credentials.ts'
 import { isMap, type JsonObject } from '../../engine/std/json-value.ts'
 import { unique } from '../../engine/std/lists.ts'
@@ -13,6 +14,9 @@ import { MAX_TIMER_DELAY } from '../timer-limit.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
 
 const MAX_ERROR_LENGTH = 4000
+
+/** How long the standard error may stay open after the program has ended. */
+const ERROR_DRAIN_MS = 200
 
 export interface Outcome {
   readonly isOk: boolean
@@ -63,10 +67,23 @@ function start({ path, env, cwd }: KubectlProgram, args: readonly string[], opti
       stderr = message
       stop('not-started')
     })
-    child.on('close', (code) => {
+    const finish = (): void => {
       clearTimeout(timer)
-      resolve({ isOk: code === 0, stdout: Buffer.concat(chunks).toString(), stderr })
-    })
+      resolve({ isOk: child.exitCode === 0, stdout: Buffer.concat(chunks).toString(), stderr })
+    }
+    child.on('close', finish)
+    // A login plugin may leave a browser or an agent behind, which has inherited its standard error. kubectl does not wait for that either.
+    const finishWithoutErrors = (): void => {
+      const errors = child.stderr as Socket
+      errors.unref()
+      finish()
+    }
+    const finishSoonIfEnded = (): void => {
+      const hasExited = child.exitCode !== null || child.signalCode !== null
+      if (hasExited && child.stdout.readableEnded) setTimeout(finishWithoutErrors, ERROR_DRAIN_MS).unref()
+    }
+    child.on('exit', finishSoonIfEnded)
+    child.stdout.on('end', finishSoonIfEnded)
   })
 }
 
