@@ -71,10 +71,10 @@ export async function openConnection(
   choice: ConnectionChoice,
   loginMs: number,
 ): Promise<Connection> {
-  const { kubeconfig, impersonation = [] } = choice
+  const { impersonation = [] } = choice
   const context = await findContext(kubectl, choice)
   const route = routeTo(context)
-  const login = await logIn(kubectl, { context, kubeconfig, timeoutMs: loginMs })
+  const login = await logIn(kubectl, { context, timeoutMs: loginMs })
   const { flags, close } = kubeconfigFor(context, route, login, impersonation.length > 0)
   const request: Connection['request'] = (path, options) => {
     const args = ['get', ...flags, `--raw=${route.prefix}${path}`, ...route.flags, ...impersonation]

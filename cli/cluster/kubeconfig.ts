@@ -2,11 +2,13 @@
  * Finds the cluster, the user and the namespace that `kubectl get` would use. kubectl itself merges the files of the kubeconfig. In a Pod
  * without one, they are those of the Pod's ServiceAccount.
  */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { isIPv6 } from 'node:net'
 import { isMap, type JsonObject, jsonAtPath, jsonListAt, jsonTextAt } from '../../engine/std/json-value.ts'
 import { UsageError } from '../command.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
+import { withAbsolutePaths } from './relative-paths.ts'
 import { failureText, LOCAL_COMMAND, type Outcome, parsedOutput, run } from './run-program.ts'
 
 /** Names the cluster of the Pod that kubefold runs in, unless the kubeconfig has a context of this name. */
@@ -31,9 +33,8 @@ export interface Context {
   /** This and `user` are written as in a kubeconfig. They may have keys and tokens, so they must never be shown. */
   readonly cluster: JsonObject
   readonly user: JsonObject
-  /** False if kubectl could not read a file that `cluster` or `user` names. Their secrets are then left out. */
+  /** False if kubectl could not read a file that `cluster` or `user` names. They then have the paths of their files, and not the contents. */
   readonly hasWholeEntries: boolean
-  readonly userName: string
   readonly isServiceAccount: boolean
 }
 
@@ -59,7 +60,6 @@ function serviceAccountContext({ env }: KubectlProgram, flags: readonly string[]
     },
     user: { tokenFile: fileOf('token') },
     hasWholeEntries: true,
-    userName: '',
     isServiceAccount: true,
   }
 }
@@ -82,7 +82,7 @@ export async function findContext(program: KubectlProgram, { context, kubeconfig
     )
   const flattened = await viewWith('--flatten')
   // `--flatten` reads every file that the context names, even one that kubectl would not need to connect.
-  const outcome = flattened.isOk ? flattened : await viewWith()
+  const outcome = flattened.isOk ? flattened : await viewWith('--raw')
   const inPod = serviceAccountContext(program, fileFlags)
   if (!outcome.isOk) {
     if (inPod && (context ?? IN_CLUSTER) === IN_CLUSTER && (await hasNoCurrentContext(program, fileFlags))) return inPod
@@ -97,19 +97,20 @@ export async function findContext(program: KubectlProgram, { context, kubeconfig
   const name = context ?? jsonTextAt(view, 'current-context')
   const flags = [`--context=${name}`, ...fileFlags]
   const cluster = entryOf(view, 'cluster')
-  const { namespace, user: userName = '' } = entryOf(view, 'context') as { namespace?: string; user?: string }
+  const named = entryOf(view, 'context')
+  const namespace = jsonTextAt(named, 'namespace')
   // In a Pod, a context may set only the namespace.
   if (inPod && view && !cluster.server) return { ...inPod, name, flags, namespace: namespace || inPod.namespace }
-  const user = entryOf(view, 'user')
+  const resolvedEntry = (kind: 'cluster' | 'user'): Promise<JsonObject> =>
+    withAbsolutePaths(program, entryOf(view, kind), { list: `${kind}s`, name: jsonTextAt(named, kind), kubeconfig })
   return {
     name,
     // kubectl takes the Pod's namespace even for a context that names another cluster.
     namespace: namespace || inPod?.namespace || 'default',
     flags,
-    cluster,
-    user,
+    cluster: await resolvedEntry('cluster'),
+    user: await resolvedEntry('user'),
     hasWholeEntries: flattened.isOk,
-    userName,
     isServiceAccount: false,
   }
 }

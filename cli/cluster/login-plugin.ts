@@ -4,13 +4,13 @@
  */
 
 import { existsSync, readFileSync } from 'node:fs'
-import { homedir } from 'node:os'
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+import { basename, isAbsolute, join, resolve } from 'node:path'
 import { type JsonObject, jsonAtPath, jsonListAt, jsonTextAt } from '../../engine/std/json-value.ts'
 import { UsageError } from '../command.ts'
 import { printable } from '../printable.ts'
-import { entriesOf, findOnPath, type KubectlProgram } from './find-kubectl.ts'
+import { findOnPath, type KubectlProgram } from './find-kubectl.ts'
 import type { Context } from './kubeconfig.ts'
+import { kubeFolderOf } from './relative-paths.ts'
 import { failureText, LOCAL_COMMAND, type Outcome, parsedOutput, run } from './run-program.ts'
 import { canWriteTemporaryKubeconfig } from './temporary-kubeconfig.ts'
 
@@ -28,11 +28,8 @@ export interface Login {
 
 export interface LoginRequest {
   readonly context: Context
-  readonly kubeconfig: string | undefined
   readonly timeoutMs: number
 }
-
-const kubeFolderOf = ({ env }: KubectlProgram): string => join(env.HOME || homedir(), '.kube')
 
 /** The user's preferences can forbid plugins, and only kubectl enforces that. */
 function hasPluginPolicy(kubectl: KubectlProgram): boolean {
@@ -50,21 +47,11 @@ function usesPlugin({ cluster, user }: Context): boolean {
   return Boolean(user.exec) && isEncrypted && !STATIC_CREDENTIALS.some((field) => user[field])
 }
 
-/** A relative path starts at the first file of the kubeconfig that defines the user. A bare name is looked up on the PATH. */
-async function commandOf(kubectl: KubectlProgram, { context, kubeconfig }: LoginRequest): Promise<string | undefined> {
-  const command = jsonTextAt(context.user, 'exec', 'command')
+/** A bare name is looked up on the PATH. */
+function commandOf(kubectl: KubectlProgram, exec: JsonObject): string | undefined {
+  const command = jsonTextAt(exec, 'command')
   if (isAbsolute(command)) return command
-  if (basename(command) === command) return findOnPath(command, kubectl.env)
-  const listed = entriesOf(kubectl.env.KUBECONFIG)
-  const defaultFiles = listed.length > 0 ? listed : [join(kubeFolderOf(kubectl), 'config')]
-  const files = kubeconfig === undefined ? defaultFiles : [kubeconfig]
-  if (files.length === 1) return resolve(dirname(files[0]!), command)
-  for (const file of files) {
-    const view = await run(kubectl, ['config', 'view', `--kubeconfig=${file}`, '--output=json'], LOCAL_COMMAND)
-    const users = jsonListAt(parsedOutput(view), 'users')
-    if (users.some((user) => jsonTextAt(user, 'name') === context.userName)) return resolve(dirname(file), command)
-  }
-  return undefined
+  return basename(command) === command ? findOnPath(command, kubectl.env) : undefined
 }
 
 /** The value of KUBERNETES_EXEC_INFO, which is the input of a plugin. */
@@ -129,7 +116,7 @@ export async function logIn(kubectl: KubectlProgram, request: LoginRequest): Pro
   const exec = context.user.exec as JsonObject
   const interactive = exec.interactiveMode !== 'Never' && Boolean(process.stdin.isTTY)
   if (exec.interactiveMode === 'Always' && !interactive) return undefined
-  const path = await commandOf(kubectl, request)
+  const path = commandOf(kubectl, exec)
   if (!path || !canWriteTemporaryKubeconfig()) return undefined
   const { cluster, user } = context
   const ownVariables = jsonListAt(exec, 'env').map((one) => [jsonTextAt(one, 'name'), jsonTextAt(one, 'value')])

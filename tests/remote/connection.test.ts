@@ -263,6 +263,14 @@ test.each([
     'has a login and a path in its URL',
     () => [{ token: 'unused' }, { server: gateway.replace('//', '//bob:secret@') + PREFIX }],
   ],
+  [
+    'has such a URL and a relative token file',
+    () => [{ tokenFile: 'cert.pem' }, { server: gateway.replace('//', '//bob:secret@') + PREFIX }],
+  ],
+  [
+    'has such a URL and names a key that it does not need',
+    () => [{ token: 'unused', 'client-key': 'gone.pem' }, { server: gateway.replace('//', '//bob:secret@') + PREFIX }],
+  ],
 ])('a kubeconfig that %s works', async (_title, entriesOf) => {
   expect(await namespaceSeenBy(...entriesOf())).toBe('shop')
 })
