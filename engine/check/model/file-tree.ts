@@ -51,8 +51,11 @@ export interface FileTree {
   /** Converts a path as the user typed it to forward slashes. */
   readonly normalize: (path: string) => string
   /** Throws the caller's usage error, for a path that the user named and that cannot be used. */
-  readonly reject: (message: string) => never
+  readonly reject: (message: string, cause?: RejectionCause) => never
 }
+
+/** `missing-file`: the input may become valid when a build has generated a file. */
+type RejectionCause = 'missing-file'
 
 export const isFolder = (files: FileTree, path: string): boolean => files.stat(path)?.isFolder === true
 

@@ -21,6 +21,7 @@ test.each([
   [UNKNOWN_FUNCTION, "'failedRequest'"],
   [withCheck(`step: [], ${READY}`), 'step'],
   [withCheck(`steps: [{image: web, startup: 1s}], ${READY}`), 'web'],
+  [withCheck(`manifests: [{chart: a.yaml}], ${READY}`), 'is not a chart'],
 ])('--static reports an invalid Check: %#', async (files, text) => {
   expect(await findingsOf(files)).toMatchObject([{ rule: 'invalid-check', message: expect.stringContaining(text) }])
 })

@@ -40,8 +40,8 @@ function asNoteIfFileIsMissing(finding: Finding): Finding {
 function validateInputs(files: FileTree, found: FoundCheck, check: CheckFile, flags: CheckFlags): ValidatedInputs {
   // A run ends with a usage error if a path in `spec.manifests` cannot be used. Here, only the reading of this Check's inputs ends.
   let rejection: Error | undefined
-  const reject = (message: string): never => {
-    rejection = new Error(message)
+  const reject: FileTree['reject'] = (message, cause) => {
+    rejection = new Error(message, { cause })
     throw rejection
   }
   const options = { ...checkOptionsOf({ ...files, reject }, found, flags), validatesVary: true }
@@ -53,7 +53,12 @@ function validateInputs(files: FileTree, found: FoundCheck, check: CheckFile, fl
   } catch (thrown) {
     if (!rejection || thrown !== rejection) throw thrown
     const location = locatorFor(found.manifest)(['spec', 'manifests'])
-    return { inputs: undefined, findings: [unreadInputNote(location, rejection.message)] }
+    const { message, cause } = rejection
+    const finding =
+      cause === 'missing-file'
+        ? unreadInputNote(location, message)
+        : createFinding(invalidCheckRule, location, { type: 'unusable-path', error: message })
+    return { inputs: undefined, findings: [finding] }
   }
 }
 

@@ -7,7 +7,7 @@ import type { SourceOptions } from '../../load/files/discovery-context.ts'
 import { isChart } from '../../load/files/source-folders.ts'
 import { prepare } from '../../load/prepare/prepare.ts'
 import type { SourceConfig } from '../../model/config.ts'
-import { type FileTree, isFile, requireAllowed } from '../../model/file-tree.ts'
+import { type FileTree, isFile, isFolder, requireAllowed } from '../../model/file-tree.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import { join, parentOf } from '../../model/paths.ts'
 import { type InputSource, type LoadedManifests, sourcePathOf, withoutChecks } from './inputs.ts'
@@ -24,12 +24,16 @@ function resolveManifestsEntry(files: FileTree, check: Manifest, source: SourceC
   const resolve = (written: string): string => {
     const path = join(parentOf(files.normalize(check.place.file)), written)
     requireAllowed(files, path, context)
-    return files.stat(path) ? path : files.reject(`${context}there is no file or folder "${path}". ${RELATIVE}`)
+    if (files.stat(path)) return path
+    return files.reject(`${context}there is no file or folder "${path}". ${RELATIVE}`, 'missing-file')
   }
   const path = resolve(sourcePathOf(source))
   if (!('chart' in source)) return { ...source, path }
   if (!isChart(files, path) && !(isFile(files, path) && path.endsWith('.tgz')))
-    files.reject(`${context}"${path}" is not a chart. Name a folder with a Chart.yaml, or a .tgz archive`)
+    files.reject(
+      `${context}"${path}" is not a chart. Name a folder with a Chart.yaml, or a .tgz archive`,
+      isFolder(files, path) ? 'missing-file' : undefined,
+    )
   return { ...source, chart: path, values: source.values.map(resolve) }
 }
 
