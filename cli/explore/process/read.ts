@@ -5,6 +5,7 @@ import { resolveSource } from '../../../engine/check/config/read.ts'
 import { readManifests } from '../../../engine/check/load/files/read-manifests.ts'
 import { decodeText } from '../../../engine/check/load/files/text.ts'
 import type { SourceConfig } from '../../../engine/check/model/config.ts'
+import { OWN_API_VERSION } from '../../../engine/check/model/own-documents.ts'
 import { type FieldProblem, validate } from '../../../engine/check/schema/problems.ts'
 import { readExpectations, START_POINT_NAMES } from '../../../engine/check/specs/file/read-expectations.ts'
 import { readCommand } from '../../../engine/check/specs/file/read-steps.ts'
@@ -115,7 +116,7 @@ export function readExploration(file: string): Exploration {
     ])
   if (first.object.kind === 'Check')
     rejectProblems(source, [{ path: ['kind'], message: 'this is a Check', fix: 'Run it with `kubefold check`.' }])
-  if (first.object.kind && first.object.kind !== 'Exploration' && first.object.apiVersion !== 'kubefold/v1')
+  if (first.object.kind && first.object.kind !== 'Exploration' && first.object.apiVersion !== OWN_API_VERSION)
     rejectProblems(source, [
       { path: ['kind'], message: 'this is not an Exploration', fix: 'For manifests, use `kubefold check`.' },
     ])

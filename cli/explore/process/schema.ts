@@ -1,8 +1,10 @@
 /** The schema of an Exploration, from which the JSON Schema and the tables of docs/exploration-file.md are generated. */
+
 import * as z from 'zod'
 import { imageRule } from '../../../engine/check/config/images-schema.ts'
 import { nodePools } from '../../../engine/check/config/nodes-schema.ts'
 import { filePath, unnamedSource } from '../../../engine/check/config/sources-schema.ts'
+import { OWN_API_VERSION } from '../../../engine/check/model/own-documents.ts'
 import { reject } from '../../../engine/check/schema/problems.ts'
 import { duration, looseString } from '../../../engine/check/schema/scalars.ts'
 import { expectation, field } from '../../../engine/check/specs/file/schema.ts'
@@ -179,8 +181,8 @@ const timing = z.strictObject({
 export const explorationSchema = z
   .strictObject({
     apiVersion: z
-      .literal('kubefold/v1')
-      .meta({ description: 'This is the version of the file format.', examples: ['kubefold/v1'] }),
+      .literal(OWN_API_VERSION)
+      .meta({ description: 'This is the version of the file format.', examples: [OWN_API_VERSION] }),
     kind: z
       .literal('Exploration')
       .meta({ description: 'This marks the file as an Exploration.', examples: ['Exploration'] }),

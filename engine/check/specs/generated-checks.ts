@@ -1,4 +1,5 @@
 /** Prepares the runs of Checks that a program generates for one set of manifests. Checks that need the same cluster share its deployment. */
+
 import type { JsonObject } from '../../std/json-value.ts'
 import type { DeployedCluster } from '../deploy/cluster/deploy.ts'
 import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
@@ -6,6 +7,7 @@ import { createFinding } from '../findings/rule.ts'
 import type { Environment } from '../model/environment.ts'
 import type { Finding, Place } from '../model/finding.ts'
 import type { Manifest } from '../model/manifest.ts'
+import { OWN_API_VERSION } from '../model/own-documents.ts'
 import { environmentOfCheck } from './check-options.ts'
 import { type CheckFile, injectsFault } from './file/check-file.ts'
 import { readCheckFile } from './file/read-check.ts'
@@ -33,7 +35,7 @@ export type PrepareCheck = (spec: JsonObject) => PreparedCheck
 const PLACE: Place = { file: '(generated Check)', line: 1, column: 1 }
 
 export const checkDocument = (name: string, spec: JsonObject): JsonObject => ({
-  apiVersion: 'kubefold/v1',
+  apiVersion: OWN_API_VERSION,
   kind: 'Check',
   metadata: { name },
   spec,

@@ -1,7 +1,9 @@
 /** Turns the options of `verify` into a Check. The plan keeps the library's defaults, units and numbered targets. */
+
 import { trafficSource } from '../../check/config/traffic-schema.ts'
 import { invalidCheckRule } from '../../check/findings/checks/invalid-check.ts'
 import type { FindingText } from '../../check/findings/rule.ts'
+import { OWN_API_VERSION } from '../../check/model/own-documents.ts'
 import type { CheckFile, Step } from '../../check/specs/file/check-file.ts'
 import { readCheckFile } from '../../check/specs/file/read-check.ts'
 import type { GeneratedStep } from '../../check/specs/run/check-run.ts'
@@ -88,7 +90,7 @@ export function checkFrom(
       .map(({ name, url }) => ({ name, url, rate: '1/s' }))
       .filter((source) => trafficSource.safeParse(source).success),
   }
-  const file = { apiVersion: 'kubefold/v1', kind: 'Check', metadata: { name: 'verify' }, spec }
+  const file = { apiVersion: OWN_API_VERSION, kind: 'Check', metadata: { name: 'verify' }, spec }
   const { check, errors, warnings } = readCheckFile(file)
   if (!check || warnings.length > 0)
     fail([...errors, ...warnings].map(({ cause }) => invalidOptionText(invalidCheckRule.describe(cause))).join('\n'))

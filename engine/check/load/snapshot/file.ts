@@ -1,8 +1,10 @@
 /** Reads and writes the file of `kubefold snapshot`. It is JSON with one line for each item of a list, so that a diff shows what changed. */
+
 import { isMap, type JsonValue } from '../../../std/json-value.ts'
 import type { ClusterSnapshot } from '../../model/cluster-snapshot.ts'
 import { type FileTree, isFile, requireAllowed } from '../../model/file-tree.ts'
 import { pathText } from '../../model/identity.ts'
+import { OWN_API_VERSION } from '../../model/own-documents.ts'
 import { ask, type Query } from '../../queries/store.ts'
 import { fileText } from '../files/text.ts'
 import { snapshotSchema } from './schema.ts'
@@ -16,7 +18,7 @@ const SNAPSHOT_FORMAT = 3
 
 const MAX_EXAMINED_BYTES = 32 * 2 ** 20
 
-const HEADER = { apiVersion: 'kubefold/v1', kind: 'Snapshot', format: SNAPSHOT_FORMAT }
+const HEADER = { apiVersion: OWN_API_VERSION, kind: 'Snapshot', format: SNAPSHOT_FORMAT }
 
 function fieldText(value: unknown): string {
   if (!Array.isArray(value) || value.length === 0) return JSON.stringify(value)

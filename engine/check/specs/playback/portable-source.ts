@@ -15,6 +15,7 @@ import type { Environment } from '../../model/environment.ts'
 import { type FileTree, isFile } from '../../model/file-tree.ts'
 import { objectIdOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
+import { OWN_API_VERSION } from '../../model/own-documents.ts'
 import { join, parentOf } from '../../model/paths.ts'
 import { RUN_LINK_VERSION, type RunLink } from '../../model/run-link.ts'
 import type { CheckSource } from '../../model/run-plan.ts'
@@ -74,7 +75,7 @@ function configFiles(files: FileTree, environment: Environment, inputs: LoadedIn
   }
   if (!images && !Object.values(cluster).some(Boolean)) return {}
   return {
-    [SOURCE_CONFIG]: documentOf({ apiVersion: 'kubefold/v1', kind: 'Config', cluster, images }),
+    [SOURCE_CONFIG]: documentOf({ apiVersion: OWN_API_VERSION, kind: 'Config', cluster, images }),
     ...(assumedCount > 0 && { [assumedFile]: yamlOf(existing.slice(0, assumedCount)) }),
     ...(hasExisting && { [existingFile]: yamlOf(existing.slice(assumedCount)) }),
   }
