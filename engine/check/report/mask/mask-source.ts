@@ -5,7 +5,7 @@ import type { Finding } from '../../model/finding.ts'
 import type { Secrets } from '../../model/secrets.ts'
 import { replacementsIn } from './mask-document.ts'
 import { type Replacement, shownColumn, shownText } from './replacements.ts'
-import { shownUrl } from './traffic-url.ts'
+import { maskedTrafficUrl } from './traffic-url.ts'
 
 interface QuotedLines {
   /** Lines keep their numbers. Those of a document that holds a Secret are empty. */
@@ -93,7 +93,7 @@ export function maskSource(
       if (isQuotedIn(message, value)) return [source, source]
       const isSubject =
         cause?.type === 'misused-traffic-field' && fromColumn.startsWith(source) && source.includes(value)
-      const url = isSubject ? shownUrl(value, isAboutUrlPath, secrets) : undefined
+      const url = isSubject ? maskedTrafficUrl(value, isAboutUrlPath, secrets) : undefined
       return url ? [source, source.replace(value, () => url)] : part
     }
     const onLine = withheld.get(place.line) ?? []

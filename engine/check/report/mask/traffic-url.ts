@@ -1,6 +1,7 @@
 /**
- * Shows the URL that an error about traffic points at. Its Check is invalid, so its other values stay hidden. A URL may have a token in
- * its user, its path or its query. So the host and the port are shown, and the path only if the error is about it.
+ * Shows the URL that an error about traffic points at. A report masks the values in the source lines that it quotes, since any of them may
+ * be a secret, but such an error makes no sense without its URL. A URL may have a token in its user, its path or its query. So the host
+ * and the port are shown, and the path only if the error is about it.
  */
 import { parseUrl } from '../../../images/http-clients.ts'
 import { isCredentialKey } from '../../load/secrets/credentials.ts'
@@ -25,7 +26,7 @@ function shownPath(path: string, secrets: Secrets): string {
 }
 
 /** Undefined if the text is no URL, or if it may have a user or has a copy of a secret. */
-export function shownUrl(text: string, isAboutPath: boolean, secrets: Secrets): string | undefined {
+export function maskedTrafficUrl(text: string, isAboutPath: boolean, secrets: Secrets): string | undefined {
   const url = parseUrl(text)
   // A password may contain `/` or `?`, so with an `@` anywhere, what looks like the host and the port may be a user and a password.
   if (!url || text.includes('@') || !/^[\w.-]+$/.test(url.host)) return undefined
