@@ -20,6 +20,7 @@ import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
 import type { ProgramOutput } from '../../images/program.ts'
 import { runsPlausibleImages } from '../../images/registry/image-settings.ts'
 import { httpServer, textResponse } from '../../images/web-server.ts'
+import { probesOfContainer } from '../../kinds/core/pod/lifecycle.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { REFUSED_EXIT_CODE, raiseIgnored, raiseRefusal, raiseStandIn } from '../../std/notice.ts'
 import { containersOf, isSidecar, kindOf } from '../kubelet/kuberuntime/container-kind.ts'
@@ -39,9 +40,9 @@ export const standInBanner = (ports: readonly number[]): string =>
 
 /** The container's declared TCP ports and the ports of its probes. */
 function portsOf(container: Container): readonly number[] {
-  const { livenessProbe, readinessProbe, startupProbe, ports = [] } = container
-  const requested = [livenessProbe, readinessProbe, startupProbe].flatMap((probe) => {
-    const port = probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port
+  const { ports = [] } = container
+  const requested = probesOfContainer(container).flatMap((probe) => {
+    const port = probe.httpGet?.port ?? probe.tcpSocket?.port ?? probe.grpc?.port
     return port === undefined ? [] : (portNumber(container, port) ?? [])
   })
   const declared = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP').map(({ containerPort }) => containerPort)

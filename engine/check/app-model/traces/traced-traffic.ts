@@ -1,4 +1,5 @@
 /** Points the sources of traffic at the paths that users requested, at the rates of the traces. */
+import { probesOfContainer } from '../../../kinds/core/pod/lifecycle.ts'
 import { flowYaml } from '../../../std/flow-yaml.ts'
 import { type JsonObject, jsonTextAt } from '../../../std/json-value.ts'
 import { sum } from '../../../std/lists.ts'
@@ -22,8 +23,8 @@ const MIN_PERIOD = seconds(1)
 
 /** Probes that are not marked by their user agent are told by their path, unless users request that too. */
 function isOnlyProbed({ path, probeRequests }: TracedPath, { container }: ServiceMatch): boolean {
-  const probes = [container.livenessProbe, container.readinessProbe, container.startupProbe]
-  const isProbed = path.startsWith('/grpc.health.') || probes.some((probe) => probe?.httpGet?.path === path)
+  const probes = probesOfContainer(container)
+  const isProbed = path.startsWith('/grpc.health.') || probes.some((probe) => probe.httpGet?.path === path)
   return isProbed && probeRequests === 0 && path !== '/'
 }
 

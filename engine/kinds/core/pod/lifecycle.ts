@@ -8,6 +8,9 @@ export const DEFAULT_GRACE_SECONDS = 30
 export const gracePeriodOf = ({ spec }: { readonly spec: PodSpec }): number =>
   Number(spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS)
 
+export const probesOfContainer = ({ livenessProbe, readinessProbe, startupProbe }: Container): readonly Probe[] =>
+  [livenessProbe, readinessProbe, startupProbe].filter((probe) => probe !== undefined && probe !== null)
+
 export const hasPreStop = ({ lifecycle }: Container): boolean => Boolean(lifecycle?.preStop)
 
 const preStopCommandOf = ({ lifecycle }: Container): string => lifecycle?.preStop?.exec?.command?.join(' ') ?? ''

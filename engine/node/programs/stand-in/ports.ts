@@ -9,6 +9,7 @@ import { parseUrl } from '../../../images/http-clients.ts'
 import { profileOfProgram } from '../../../images/products/profiles.ts'
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { standInFor } from '../../../images/stand-in/choice.ts'
+import { probesOfContainer } from '../../../kinds/core/pod/lifecycle.ts'
 import { boundedWeakCache } from '../../../std/cache.ts'
 import { isLoopback } from '../../../std/host.ts'
 import { getOwn } from '../../../std/own.ts'
@@ -21,9 +22,9 @@ import { longRunningContainers } from './mesh-proxy.ts'
 
 /** The ports that a container's probes and hooks connect to. */
 export function probedPortsOf(container: Container): readonly number[] {
-  const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container
-  const probed = [livenessProbe, readinessProbe, startupProbe].map(
-    (probe) => probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port,
+  const { lifecycle } = container
+  const probed = probesOfContainer(container).map(
+    (probe) => probe.httpGet?.port ?? probe.tcpSocket?.port ?? probe.grpc?.port,
   )
   const hookPorts = [lifecycle?.postStart?.httpGet?.port, lifecycle?.preStop?.httpGet?.port]
   return [...probed, ...hookPorts].flatMap((port) => (port === undefined ? [] : (portNumber(container, port) ?? [])))

@@ -2,6 +2,7 @@
  * Chooses the `paths` of a container's rule, and the path that its clients request. The manifests do not say that a probe calls
  * anything, so a probe's path calls nothing. If a probe is on the users' path, the users get another.
  */
+import { probesOfContainer } from '../../../../kinds/core/pod/lifecycle.ts'
 import { probedRequestOf } from '../../../../node/programs/stand-in/probed-request.ts'
 import { pathKeyFor } from '../../../../traffic/paths.ts'
 import type { PathSettings } from '../../../../traffic/settings.ts'
@@ -11,7 +12,7 @@ import type { Member } from './members.ts'
 
 /** The command of each probe. It is empty for a probe that is missing or has another handler. */
 export const probeCommandsOf = ({ spec }: Member): readonly (readonly string[])[] =>
-  [spec.livenessProbe, spec.readinessProbe, spec.startupProbe].map((probe) => probe?.exec?.command ?? [])
+  probesOfContainer(spec).map((probe) => probe.exec?.command ?? [])
 
 export function probePathsOf(member: Member): readonly string[] {
   const ofCommands = probeCommandsOf(member).flatMap((command) => probedRequestOf(command) ?? [])
