@@ -35,6 +35,7 @@ const USES: readonly Use[] = [
   { line: 'risks fixable.yaml --fix --allow-dirty --jobs 1', exit: 0, writes: true },
   { line: 'risks good.yaml --fail-on outage', exit: 1 },
   { line: 'risks good.yaml --jobs 1 --report old.json,new.md', exit: 0, writes: true },
+  { line: 'risks good.yaml --jobs 1 --save saved', exit: 0, writes: true },
   { line: 'init configured --force', exit: 0, writes: true },
   { line: 'init plain', exit: 0, writes: true },
   { line: 'init plain --check', exit: 0, writes: true },
@@ -44,6 +45,7 @@ const USES: readonly Use[] = [
   { line: 'snapshot good.yaml --context prod -o old.json', exit: 4, writes: true, isSilent: true },
   { line: 'merge shard.json --report old.json', exit: 1, writes: true },
   { line: 'explore --runs 1', exit: 0 },
+  { line: 'explore operator.mjs', exit: 1 },
   { line: 'serve --api-only --port 0 --write-kubeconfig kubeconfig', exit: 0, writes: true, isServer: true },
   { line: 'serve --api-only --port 0 --data data --write-kubeconfig /dev/null', exit: 0, writes: true, isServer: true },
   { line: 'ctl snapshot old.json', exit: 0, writes: true },
@@ -51,6 +53,7 @@ const USES: readonly Use[] = [
   { line: 'shell script.sh --preset one-node', exit: 1 },
   { line: 'drill 11-qcno', exit: 1 },
   { line: 'exercise new lesson', exit: 0, writes: true },
+  { line: 'exercise test unsolved --seeds 1', exit: 1 },
   { line: 'grade submissions --csv old.json', exit: 1, writes: true },
 ]
 
@@ -76,6 +79,26 @@ spec:
 
 const PROBED = 'ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}'
 
+/** A crash between its two writes leaves the second Secret missing. */
+const OPERATOR = `const secret = (name) => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: 'default' } })
+function reconcile({ name }, { client }) {
+  if (name !== 'settings' || client.get('secrets', { name: 'first', namespace: 'default' })) return
+  client.create(secret('first'))
+  client.create(secret('second'))
+}
+export default {
+  controllers: [{ name: 'secrets', for: 'configmaps', reconcile }],
+  cluster: { nodes: 1 },
+  steps: { create: (cluster) => cluster.run('kubectl create configmap settings') },
+}
+`
+
+const EXERCISE = `id: unsolved
+world: {nodes: 1}
+tasks:
+  create: {check: {object: {resource: configmaps, name: settings}}}
+`
+
 const files: Record<string, string> = {
   'app.yaml': manifests('setings'),
   'good.yaml': manifests('settings'),
@@ -91,6 +114,10 @@ const files: Record<string, string> = {
   kubeconfig: 'apiVersion: v1\nkind: Config\n',
   'dump.json': JSON.stringify(samplePod('till')),
   'script.sh': 'echo a\nfalse\n',
+  'operator.mjs': OPERATOR,
+  'unsolved/exercise.yaml': EXERCISE,
+  'unsolved/en.mdx': '---\ntitle: Unsolved\ntasks: {create: Create the ConfigMap settings.}\n---\n',
+  'unsolved/solution.sh': 'kubectl create configmap other\n',
   'submissions/ada.json': '{"kubefoldSubmission": 1, "name": "Ada", "sessions": []}',
   'submissions/cut-off.json': '{',
 }
