@@ -197,7 +197,7 @@ test('in a Pod, a context without a namespace has that of the Pod', async () => 
   vi.stubEnv('KUBERNETES_SERVICE_HOST', 'localhost')
   vi.stubEnv('KUBERNETES_SERVICE_PORT', new URL(direct).port)
   const kubeconfig = kubeconfigWith(ADMIN)
-  execFileSync('kubectl', ['config', 'unset', 'contexts.prod.namespace', `--kubeconfig=${kubeconfig}`])
+  writeFiles(home, { 'prod.json': read('prod.json').replace(',"namespace":"shop"', '') })
   const client = await clientFor(kubeconfig)
   client.close()
   expect(client.namespace).toBe('runners')
