@@ -66,3 +66,17 @@ test.each([300, 30])(
     ])
   },
 )
+
+test('the short deadline of another Job does not limit the time of a migration', () => {
+  const jobs = [
+    manifest('batch/v1', 'Job', 'migrate', { spec: { template: podOf() } }),
+    manifest('batch/v1', 'Job', 'notify', { spec: { activeDeadlineSeconds: 18, template: podOf() } }),
+  ]
+  const isMigrated = "jobs.exists(j, j.metadata.name == 'migrate' && j.status.?succeeded.orValue(0) > 0)"
+  const always = `pods.labelled('app=web').ready().size() == 0 || ${isMigrated}`
+  const lateProbe = { readinessProbe: { ...PROBE.readinessProbe, initialDelaySeconds: 40 } }
+  const objects = [...jobs, ...server('web', lateProbe, { replicas: 1 })]
+  expect(checkPrograms({ expect: [{ always, after: 'installStart' }] }, objects).verdicts).toEqual([
+    [expect.stringMatching(/^migrate finishes within \d\ds$/)],
+  ])
+})

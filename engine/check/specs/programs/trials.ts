@@ -121,6 +121,8 @@ const DEADLINE_PRECISION = seconds(5)
 /**
  * Searches for a violation with programs that may be too slow for the steps. If a migration of ten minutes exceeds its Job's deadline, the
  * run shows nothing, but one of two minutes may break the expectation. So this bisects between the times that pass and those that stop.
+ *
+ * The shortest deadline would limit the time of every Job, so if several Jobs are too slow together, each is also tried alone.
  */
 function violationWithinDeadlines(
   programs: Programs,
@@ -129,9 +131,10 @@ function violationWithinDeadlines(
 ): ProgramFailure | undefined {
   const takingAtMost = (time: Millis): readonly ProgramFact[] =>
     facts.map((fact) => (fact.type === 'startup' && fact.time > time ? { ...fact, time } : fact))
+  const longest = Math.max(...facts.map((fact) => (fact.type === 'startup' ? fact.time : 0)))
   let passing = ORDINARY_PROGRAM.startup
-  let stopping = Math.max(...facts.map((fact) => (fact.type === 'startup' ? fact.time : 0)))
-  let time = stopping
+  let stopping = longest
+  let time = longest
   do {
     const failure = searchWith(programs, check, takingAtMost(time))
     if (failure && violatedExpectationOf(failure)) return failure
@@ -139,6 +142,11 @@ function violationWithinDeadlines(
     else passing = time
     time = seconds(Math.round((passing + stopping) / seconds(2)))
   } while (stopping - passing > DEADLINE_PRECISION)
+  if (passing === longest || facts.length === 1) return undefined
+  for (const fact of facts) {
+    const failure = violationWithinDeadlines(programs, check, [fact])
+    if (failure) return failure
+  }
   return undefined
 }
 
