@@ -51,8 +51,9 @@ function assumedMemoryIn(world: World, pod: Pod, containers: readonly Container[
 const podsOfWorkloads = (world: World, workloads: readonly string[]): readonly Pod[] =>
   allPods(world).filter((pod) => workloads.includes(workloadOfPod(world, pod)))
 
-const namesLackOfMemory = (root: Node): boolean =>
-  allNodes(root).some((node) => LACK_OF_MEMORY.test(stringLiteral(node) ?? ''))
+/** The literals, such as `'OOMKilled'`, that name a lack of memory. */
+const memoryReasonsIn = (root: Node): readonly Node[] =>
+  allNodes(root).filter((node) => LACK_OF_MEMORY.test(stringLiteral(node) ?? ''))
 
 /**
  * `reason == 'OOMKilled'` requires a lack of memory if it is expected to be true, and `reason != 'OOMKilled'` if it is expected to be false.
@@ -60,16 +61,22 @@ const namesLackOfMemory = (root: Node): boolean =>
  */
 const requiresMatch = ({ node, expected }: Term): boolean =>
   isCallOf(node, expected ? '_==_' : '_!=_') &&
-  !allNodes(node).some((part) => part.kind === 'walk' && namesLackOfMemory(part))
+  !allNodes(node).some((part) => part.kind === 'walk' && memoryReasonsIn(part).length > 0)
 
-/** An expectation may also require a lack of memory, as a test of a limit does. If that held, the kill has happened. */
+/**
+ * An expectation may also require a lack of memory, as a test of a limit does. If that held, the kill has happened. Every other mention
+ * counts as a ban, including one that is in no term, as in the filter of `!pods.filter(p, ...).exists(p, ...)`.
+ */
 function bansLackOfMemory(expectation: StateExpectation): boolean {
   const { source, text } = requiredConditionOf(expectation)
   const expected = expectation.is !== 'never'
   if (!('root' in source)) return !expected && LACK_OF_MEMORY.test(text)
-  return termsThroughFiltersOf(source.root, expected).some(
-    (term) => namesLackOfMemory(term.node) && !requiresMatch(term),
-  )
+  const terms = termsThroughFiltersOf(source.root, expected)
+  const reasonsIn = (chosen: readonly Term[]) => chosen.flatMap(({ node }) => memoryReasonsIn(node))
+  const required = reasonsIn(terms.filter(requiresMatch))
+  // The test of a `? :` is a term twice, once for each of its values.
+  const banned = reasonsIn(terms.filter((term) => !requiresMatch(term)))
+  return memoryReasonsIn(source.root).some((reason) => banned.includes(reason) || !required.includes(reason))
 }
 
 function assumptionBehindBan(expectation: Expectation, state: Snapshot): AssumedMemory | undefined {

@@ -48,7 +48,13 @@ test.each([
 test('a ban on kills for lack of memory depends on the memory, however it is written', () => {
   const isKilled = "c.?lastState.?terminated.?reason.orValue('') == 'OOMKilled'"
   const killed = `pods.filter(p, p.status.?containerStatuses.orValue([]).exists(c, ${isKilled}))`
-  const conditions = [`${killed}.size() == 0`, `size(${killed}) < 2`, `${killed}.map(p, p.metadata.name).size() == 0`]
+  const conditions = [
+    `${killed}.size() == 0`,
+    `size(${killed}) < 2`,
+    `${killed}.map(p, p.metadata.name).size() == 0`,
+    `${killed}.filter(p, p.metadata.name.startsWith('web')).size() == 0`,
+    `!${killed}.exists(p, p.metadata.name.startsWith('web'))`,
+  ]
   expect(outcomesOf({ expect: alwaysYaml(...conditions) }, serverYaml('web'))).toEqual(
     conditions.map(() => expect.stringMatching(/^undecided it depends on the memory/)),
   )
