@@ -22,12 +22,14 @@ test.each([
   [withCheck(`step: [], ${READY}`), 'step'],
   [withCheck(`steps: [{image: web, startup: 1s}], ${READY}`), 'web'],
   [withCheck(`manifests: [{chart: a.yaml}], ${READY}`), 'is not a chart'],
+  [withCheck(`manifests: [generated.yaml, {chart: a.yaml}], ${READY}`), 'is not a chart'],
 ])('--static reports an invalid Check: %#', async (files, text) => {
   expect(await findingsOf(files)).toMatchObject([{ rule: 'invalid-check', message: expect.stringContaining(text) }])
 })
 
 test.each([
   [MISSING_PATH, 'there is no file or folder "app/b.yaml"'],
+  [withCheck(`manifests: [{chart: .}], ${READY}`), 'is not a chart'],
   [withCheck(`manifests: [a.yaml], steps: [{run: kubectl apply -f dist/b.yaml}], ${READY}`), 'dist/b.yaml'],
 ])('--static notes a file that may be generated later, and goes on: %#', async (files, text) => {
   expect(await findingsOf({ ...files, 'app/other.yaml': UNKNOWN_FUNCTION['app/check.yaml'] })).toMatchObject([

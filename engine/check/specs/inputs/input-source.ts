@@ -17,24 +17,36 @@ export { stepFiles }
 
 const RELATIVE = 'The path is relative to the folder of the Check'
 
-/** An entry of `spec.manifests` with paths that `files` can read. */
-function resolveManifestsEntry(files: FileTree, check: Manifest, source: SourceConfig, index: number): SourceConfig {
+/** The start of a message about an entry of `spec.manifests`. */
+function contextOf(check: Manifest, index: number): string {
   const { file, line } = check.placeOf(['spec', 'manifests', String(index)])
-  const context = `${file}:${line}: spec.manifests[${index}]: `
+  return `${file}:${line}: spec.manifests[${index}]: `
+}
+
+const notChartText = (path: string): string =>
+  `"${path}" is not a chart. Name a folder with a Chart.yaml, or a .tgz archive`
+
+/** An entry of `spec.manifests` with the paths of `files`. It rejects a path that no build can cure. */
+function resolveManifestsEntry(files: FileTree, check: Manifest, source: SourceConfig, context: string): SourceConfig {
   const resolve = (written: string): string => {
     const path = join(parentOf(files.normalize(check.place.file)), written)
     requireAllowed(files, path, context)
-    if (files.stat(path)) return path
-    return files.reject(`${context}there is no file or folder "${path}". ${RELATIVE}`, 'missing-file')
+    return path
   }
   const path = resolve(sourcePathOf(source))
   if (!('chart' in source)) return { ...source, path }
-  if (!isChart(files, path) && !(isFile(files, path) && path.endsWith('.tgz')))
-    files.reject(
-      `${context}"${path}" is not a chart. Name a folder with a Chart.yaml, or a .tgz archive`,
-      isFolder(files, path) ? 'missing-file' : undefined,
-    )
+  if (isFile(files, path) && !path.endsWith('.tgz')) files.reject(`${context}${notChartText(path)}`)
   return { ...source, chart: path, values: source.values.map(resolve) }
+}
+
+/** Rejects a resolved entry that lacks a file, which a build may generate later. */
+function requireFiles(files: FileTree, source: SourceConfig, context: string): void {
+  const path = sourcePathOf(source)
+  if ('chart' in source && isFolder(files, path) && !isChart(files, path))
+    files.reject(`${context}${notChartText(path)}`, 'missing-file')
+  const missing = [path, ...('chart' in source ? source.values : [])].find((one) => !files.stat(one))
+  if (missing !== undefined)
+    files.reject(`${context}there is no file or folder "${missing}". ${RELATIVE}`, 'missing-file')
 }
 
 /** `documents` are those of the file that holds `check`. */
@@ -51,7 +63,9 @@ export function inputSource(
   const isOwnFile = (source: SourceConfig): boolean =>
     files.realPath(sourcePathOf(source)) === files.realPath(checkPath)
   const load = (written: readonly SourceConfig[]): LoadedManifests => {
-    const sources = written.map((source, index) => resolveManifestsEntry(files, check, source, index))
+    const sources = written.map((source, index) => resolveManifestsEntry(files, check, source, contextOf(check, index)))
+    // `--static` only notes a missing file, so that must not come before an error in a later entry.
+    for (const [index, source] of sources.entries()) requireFiles(files, source, contextOf(check, index))
     const applications = loadApplications(
       files,
       sources.filter((source) => !isOwnFile(source)),
