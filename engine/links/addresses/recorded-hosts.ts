@@ -19,25 +19,28 @@ const COMMAND = /(?:\\\r?\n|(?! -- )[^;&|\n])+/g
 /** What opens a nested command, and is attached to its first word: a quote, `(`, or `output=$(`. */
 const OPENING = /^(?:\w+="?(?=\$\(|`))?["'$(`]*/
 
-/** The subcommands of restic that have the flag. `@` is what remains of `"$@"`. */
-const SUBCOMMAND = /^(?:backup|copy|dump|find|forget|key|ls|mount|repair|restore|rewrite|snapshots|stats|tag|@"?)$/
+/** An assignment such as `RESTIC_REPOSITORY=/backup/restic`. One whose value is a command, as in `output=$(restic …)`, does not match. */
+const ASSIGNMENT = /^\w+=(?!"?(?:\$\(|`))/
+
+/** The subcommands of restic that have the flag. */
+const SUBCOMMAND = /^(?:backup|copy|dump|find|forget|key|ls|mount|repair|restore|rewrite|snapshots|stats|tag)$/
+
+/** `$ARGS` or `"$@"`. */
+const VARIABLE = /^"?\$/
 
 /**
- * Anything may precede the program, such as `sudo` or an assignment. The word `restic` is also a common name of a user or a folder, as in
- * `pg_dump -U restic`, so it counts only as the first word, or before a subcommand.
+ * Anything may precede the program, such as `sudo`. The word `restic` is also a common name of a user or a folder, as in
+ * `pg_dump -U restic`. So it counts only as the first word, before a subcommand, or before a variable if it is not the value of a flag.
  */
 function runsRecordingProgram(command: string): boolean {
-  const words = command
-    .split(/[\s\\]+/)
-    .map((word) => word.replace(OPENING, ''))
-    .filter(Boolean)
+  const written = command.split(/[\s\\]+/).filter((word) => word !== '' && !ASSIGNMENT.test(word))
+  const words = written.map((word) => word.replace(OPENING, ''))
   const position = words.findIndex(onlyRecordsHost)
   if (position < 0) return false
-  return (
-    position === 0 ||
-    !words[position]!.includes('restic') ||
-    words.slice(position + 1).some((word) => SUBCOMMAND.test(word))
-  )
+  const previous = words.slice(0, position).findLast(Boolean)
+  if (previous === undefined || !words[position]!.includes('restic')) return true
+  if (words.slice(position + 1).some((word) => SUBCOMMAND.test(word))) return true
+  return !previous.startsWith('-') && VARIABLE.test(written[position + 1] ?? '')
 }
 
 const FLAG_AND_VALUE = /(?<=\s)--host(?:=| +)[^\s\\]+/g
