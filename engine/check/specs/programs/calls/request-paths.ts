@@ -10,7 +10,7 @@ import { pathsWithCalls } from '../../../model/ordinary-program.ts'
 import { probedPathsOf } from '../../../rules/images/application-containers.ts'
 import type { Member } from './members.ts'
 
-/** The command of each probe. It is empty for a probe that is missing or has another handler. */
+/** The command of each probe. It is empty for a probe that has another handler. */
 export const probeCommandsOf = ({ spec }: Member): readonly (readonly string[])[] =>
   probesOfContainer(spec).map((probe) => probe.exec?.command ?? [])
 
