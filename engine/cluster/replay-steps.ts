@@ -12,3 +12,20 @@ export function replayStep({ world: present, actions }: History, world: World): 
   if (action) return [act({ ...world, now: action.at }, action.fact), action.fact]
   return (nextDue(world.agenda) ?? present.now) <= present.now ? stepWithFact(world) : undefined
 }
+
+/** A fact with the worlds before and after it. */
+export interface Transition {
+  readonly before: World
+  readonly fact: Fact
+  readonly after: World
+}
+
+/** What happened between a past world of the history and its present one. */
+export function* transitionsSince(past: World, history: History): Generator<Transition> {
+  let before = past
+  for (let step = replayStep(history, before); step; step = replayStep(history, before)) {
+    const [after, fact] = step
+    yield { before, fact, after }
+    before = after
+  }
+}

@@ -29,7 +29,7 @@ import { addNoExecuteTaint, needsNoExecuteTaint, removeNoExecuteTaint, syncNoSch
 import { markNodeUnreachable } from './unreachable.ts'
 
 /** `--node-monitor-grace-period`. */
-const NODE_MONITOR_GRACE_PERIOD: Millis = seconds(50)
+export const NODE_MONITOR_GRACE_PERIOD: Millis = seconds(50)
 
 /** `--node-eviction-rate`: one node per zone every ten seconds. */
 const EVICTION_INTERVAL: Millis = seconds(10)

@@ -5,6 +5,7 @@
  */
 import type { HorizontalPodAutoscalerSpec, HPAScalingPolicy, HPAScalingRules } from '../../api/types.generated.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
+import { scaleDownWindowOf, scaleUpWindowOf } from './stabilization-window.ts'
 
 /** A replica count that the metrics recommended. */
 export interface Recommendation {
@@ -37,9 +38,6 @@ export interface NormalizedReplicas {
   readonly message: string
 }
 
-/** The default scale-down stabilization window. */
-const DEFAULT_STABILIZATION_WINDOW = minutes(5)
-
 const UP = {
   reason: 'ScaleUpStabilized',
   message: 'recent recommendations were lower than current one, applying the lowest recent recommendation',
@@ -49,9 +47,6 @@ const DOWN = {
   message: 'recent recommendations were higher than current one, applying the highest recent recommendation',
 }
 const READY = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' }
-
-const stabilizationWindowOf = (rules: HPAScalingRules | undefined, fallback: Millis): Millis =>
-  rules?.stabilizationWindowSeconds === undefined ? fallback : seconds(rules.stabilizationWindowSeconds)
 
 const recommendationsWithin = (
   recommendations: readonly Recommendation[],
@@ -66,16 +61,8 @@ export function stabilizeRecommendation(
   request: ScaleRequest,
 ): NormalizedReplicas {
   const { current, replicas } = request
-  const highest = Math.max(
-    ...recommendationsWithin(
-      recommendations,
-      request,
-      stabilizationWindowOf(behavior?.scaleDown, DEFAULT_STABILIZATION_WINDOW),
-    ),
-  )
-  const lowest = Math.min(
-    ...recommendationsWithin(recommendations, request, stabilizationWindowOf(behavior?.scaleUp, 0)),
-  )
+  const highest = Math.max(...recommendationsWithin(recommendations, request, scaleDownWindowOf(behavior)))
+  const lowest = Math.min(...recommendationsWithin(recommendations, request, scaleUpWindowOf(behavior)))
   const stable = behavior ? Math.min(Math.max(current, lowest), highest) : highest
   if (stable === replicas) return { ...READY, replicas }
   return { ...(behavior && replicas >= current ? UP : DOWN), replicas: stable }
@@ -171,10 +158,7 @@ export function updateHistory(
   now: Millis,
   added: Partial<ScalingHistory>,
 ): ScalingHistory {
-  const window = Math.max(
-    stabilizationWindowOf(behavior?.scaleDown, DEFAULT_STABILIZATION_WINDOW),
-    stabilizationWindowOf(behavior?.scaleUp, 0),
-  )
+  const window = Math.max(scaleDownWindowOf(behavior), scaleUpWindowOf(behavior))
   return {
     recommendations: [...recommendations.filter(({ at }) => at > now - window), ...(added.recommendations ?? [])],
     scaleEvents: [...scaleEvents.filter(({ at }) => at > now - MAX_POLICY_PERIOD), ...(added.scaleEvents ?? [])],

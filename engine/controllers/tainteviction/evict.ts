@@ -30,7 +30,7 @@ function minTolerationTime(pod: Pod, taints: readonly Taint[]): Millis | undefin
 }
 
 /** A scheduled or completed eviction. */
-interface TimedEviction {
+export interface TimedEviction {
   readonly uid: string
   readonly since: Millis
   readonly evictAt: Millis

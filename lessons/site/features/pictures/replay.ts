@@ -2,18 +2,14 @@
  * Folds (reduces) over the simulation's past by replaying it from checkpoints, which are saved Worlds. A checkpoint
  * determines its whole past, so the result at each one is cached, and remains valid after an undo or a branch.
  */
-import type { Fact } from '#engine/cluster/fact.ts'
 import type { History, UserAction } from '#engine/cluster/history.ts'
+import type { Transition as EngineTransition } from '#engine/cluster/replay-steps.ts'
 import { act, stepWithFact } from '#engine/cluster/run.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { sortedEntries } from '#engine/std/sorted.ts'
 import { type Millis, minutes } from '#engine/std/time.ts'
 
-/** A fact with the Worlds before and after it. */
-export interface Transition {
-  readonly before: World
-  readonly fact: Fact
-  readonly after: World
+export interface Transition extends EngineTransition {
   /** Whether the fact is a user's action rather than an event that the simulation scheduled. */
   readonly isAction: boolean
 }
@@ -62,19 +58,6 @@ export function foldHistory<State>(world: World, history: History, fold: Fold<St
     previous = checkpoint
   }
   return foldBetween(fold, state, previous, world, history)
-}
-
-/** What happened between an earlier world of the history and its present one. */
-export function transitionsSince(from: World, history: History): readonly Transition[] {
-  const transitions: Transition[] = []
-  const collect: Fold<number> = {
-    name: 'transitions',
-    initial: () => 0,
-    next: (_count, transition) => transitions.push(transition),
-    isQuiet: () => false,
-  }
-  foldBetween(collect, 0, from, history.world, history)
-  return transitions
 }
 
 /** The world in which the user took an action. */

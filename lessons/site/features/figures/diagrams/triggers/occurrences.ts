@@ -1,5 +1,6 @@
 /** Lists what the API server, the kubelets, kube-proxy and a figure's clients did between two frames. */
 import { isDeleting, type KubeObject } from '#engine/api/object.ts'
+import { type Transition, transitionsSince } from '#engine/cluster/replay-steps.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { changesSince, getObject, type LoggedChange } from '#engine/etcd/store.ts'
 import { LEASE_RENEW_INTERVAL, leaseRenewTime } from '#engine/node/heartbeat.ts'
@@ -10,7 +11,6 @@ import type { ContainerRecord } from '#engine/node/runtime/cri.ts'
 import { sortedEntries } from '#engine/std/sorted.ts'
 import { visitDifferences } from '#engine/std/sorted-differences.ts'
 import type { Millis } from '#engine/std/time.ts'
-import { type Transition, transitionsSince } from '../../../pictures/replay.ts'
 import { readyPodsIn } from '../../../pictures/timeline/describe-change.ts'
 import { slicesSeenByProxy } from '../../../pictures/timeline/effects.ts'
 import type { OccurrenceType } from '../../file/sequence-and-loop-schema.ts'
@@ -121,6 +121,6 @@ export function occurrencesIn({ figure, history, picture, requests, clients }: F
       }),
     )
   if (!picture) return ofClients
-  const replayed = transitionsSince(picture.world, history).flatMap(ofTransition)
+  const replayed = [...transitionsSince(picture.world, history)].flatMap(ofTransition)
   return [...replayed, ...heartbeatsSince(picture.world.now, history.world), ...ofClients].sort((a, b) => a.at - b.at)
 }

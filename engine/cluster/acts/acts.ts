@@ -1,0 +1,72 @@
+/** Derives who did what from one fact of a run. It only compares two worlds, so the simulation does not know that it is watched. */
+import type { KubeObject } from '../../api/object.ts'
+import { changesSince } from '../../etcd/store.ts'
+import { recordFrom } from '../../node/kubelet/compact-pod.ts'
+import { visitDifferences } from '../../std/sorted-differences.ts'
+import type { Fact } from '../fact.ts'
+import type { Transition } from '../replay-steps.ts'
+import { storeOf } from '../world.ts'
+import {
+  type Act,
+  type Actor,
+  controllerNamed,
+  KUBE_PROXY,
+  kubeletOn,
+  type NodeAction,
+  SCHEDULER,
+  subjectOf,
+  USER,
+} from './act.ts'
+import { endpointChangesBetween, storeSeenByProxy } from './endpoints.ts'
+import { kubeletActions } from './kubelet-actions.ts'
+import { actsOfWrite } from './writes.ts'
+
+/** The actor whose request the fact carries. */
+export function writerOf(fact: Fact, { metadata }: KubeObject): Actor {
+  if ('terminal' in fact && !('machine' in fact)) return USER
+  if (fact.type === 'request/arrived') return controllerNamed(fact.client)
+  if (fact.type === 'component/requested') return fact.from === SCHEDULER.name ? SCHEDULER : kubeletOn(fact.from)
+  return { role: 'client', name: metadata.managedFields?.at(-1)?.manager ?? 'client' }
+}
+
+function writeActs({ before, fact, after }: Transition): readonly Act[] {
+  const changes = changesSince(storeOf(after), storeOf(before).revision) ?? []
+  return changes.flatMap((change) => {
+    const actor = writerOf(fact, (change.after ?? change.before)!)
+    return actsOfWrite(change, actor, storeOf(before)).map((act) => ({ at: after.now, actor, ...act }))
+  })
+}
+
+const RECEIVE: NodeAction = { type: 'receive' }
+
+function kubeletActs({ before, after }: Transition): readonly Act[] {
+  const acts: Act[] = []
+  visitDifferences(before.machines, after.machines, (node, earlierMachine, laterMachine) => {
+    if (!earlierMachine || !laterMachine?.kubelet.running) return
+    visitDifferences(earlierMachine.pods, laterMachine.pods, (_uid, earlier, later) => {
+      if (!later) return
+      const actions = earlier ? kubeletActions(recordFrom(earlier), recordFrom(later), after.now) : [RECEIVE]
+      for (const action of actions)
+        acts.push({ at: after.now, actor: kubeletOn(node), action, subject: subjectOf(later.pod) })
+    })
+  })
+  return acts
+}
+
+function proxyActs({ before, after }: Transition): readonly Act[] {
+  const { added, removed } = endpointChangesBetween(storeSeenByProxy(before), storeSeenByProxy(after))
+  const actOn = (key: string, type: 'route' | 'unroute'): Act => ({
+    at: after.now,
+    actor: KUBE_PROXY,
+    action: { type },
+    subject: { kind: 'Pod', key },
+  })
+  return [...removed.map((key) => actOn(key, 'unroute')), ...added.map((key) => actOn(key, 'route'))]
+}
+
+/** Most facts, such as the delivery of a watch event, have no act. */
+export const actsOf = (transition: Transition): readonly Act[] => [
+  ...kubeletActs(transition),
+  ...writeActs(transition),
+  ...proxyActs(transition),
+]

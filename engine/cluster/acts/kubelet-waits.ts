@@ -1,0 +1,65 @@
+/** Lists what the kubelets are waiting for: the next probe, the end of a back-off, or the end of a grace period. */
+import type { Container } from '../../api/types.generated.ts'
+import { recordsIn } from '../../node/kubelet/compact-pod.ts'
+import type { PodRecord } from '../../node/kubelet/pod-record.ts'
+import { PROBE_KINDS, periodOf, probeKey, probeOf } from '../../node/kubelet/prober/worker.ts'
+import { getOwn } from '../../std/own.ts'
+import { sortedEntries } from '../../std/sorted.ts'
+import type { World } from '../world.ts'
+import { kubeletOn, subjectOf, type Wait } from './act.ts'
+import { failuresOf, failureThresholdOf } from './kubelet-actions.ts'
+
+type PodWait = Pick<Wait, 'reason' | 'since' | 'until'>
+
+const stoppingWaits = ({ stopping }: PodRecord): readonly PodWait[] =>
+  Object.values(stopping)
+    .filter(({ stage }) => stage !== 'waiting')
+    .map(({ stage, since, deadline }) => ({
+      reason: { type: stage === 'hook' ? 'pre-stop' : 'grace-period' },
+      since,
+      until: deadline,
+    }))
+
+/** A probe matters while it fails, or while the container has yet to pass it. A liveness probe counts as passed at first. */
+function probeWaits({ probes, runtime }: PodRecord, container: Container): readonly PodWait[] {
+  if (!runtime.containers.some(({ name, state }) => name === container.name && state === 'running')) return []
+  return PROBE_KINDS.flatMap((probe) => {
+    const worker = probes[probeKey(probe, container.name)]
+    if (!worker || worker.dueAt === null || worker.onHold) return []
+    const threshold = failureThresholdOf(container, probe)
+    const failures = failuresOf(worker, threshold)
+    if (failures === 0 && worker.result === 'success') return []
+    const since = worker.dueAt - periodOf(probeOf(container, probe)!)
+    return { reason: { type: 'probe', probe, failures, threshold }, since, until: worker.dueAt }
+  })
+}
+
+function backOffWaits(record: PodRecord, { name, image = '' }: Container): readonly PodWait[] {
+  const reason = getOwn(record.failures, name)?.reason
+  const pull = getOwn(record.pullBackOff, image)
+  if (pull && (reason === 'ErrImagePull' || reason === 'ImagePullBackOff'))
+    return [{ reason: { type: 'pull-back-off' }, since: pull.updatedAt, until: pull.updatedAt + pull.delay }]
+  const restart = getOwn(record.backOff, name)
+  const latest = record.runtime.containers.find((container) => container.name === name)
+  if (reason !== 'CrashLoopBackOff' || !restart || latest?.state !== 'exited') return []
+  return [{ reason: { type: 'restart-back-off' }, since: latest.finishedAt, until: latest.finishedAt + restart.delay }]
+}
+
+function podWaits(record: PodRecord): readonly PodWait[] {
+  const stopping = stoppingWaits(record)
+  if (stopping.length > 0 || record.worker.phase !== 'syncing') return stopping
+  const { initContainers = [], containers } = record.pod.spec
+  return [...initContainers, ...containers].flatMap((container) => [
+    ...probeWaits(record, container),
+    ...backOffWaits(record, container),
+  ])
+}
+
+export const kubeletWaits = ({ machines }: World): readonly Wait[] =>
+  sortedEntries(machines)
+    .filter(([, machine]) => machine.kubelet.running)
+    .flatMap(([node, machine]) =>
+      recordsIn(machine).flatMap((record) =>
+        podWaits(record).map((wait) => ({ actor: kubeletOn(node), subject: subjectOf(record.pod), ...wait })),
+      ),
+    )

@@ -1,0 +1,90 @@
+/** Lists what the parts of Kubernetes are waiting for. Each wait is read from the state on which its actor will act. */
+import { isDeleting, keyFor } from '../../api/object.ts'
+import type { HorizontalPodAutoscaler } from '../../api/types.generated.ts'
+import { NODE_MONITOR_GRACE_PERIOD } from '../../controllers/nodelifecycle/controller.ts'
+import type { ScalingHistory } from '../../controllers/podautoscaler/behavior.ts'
+import { scaleDownWindowOf } from '../../controllers/podautoscaler/stabilization-window.ts'
+import type { TimedEviction } from '../../controllers/tainteviction/evict.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
+import { LEASE_NAMESPACE, LEASES, type Node, type NodeLease, readyConditionOf } from '../../kinds/core/node/node.ts'
+import { getSorted, hasSorted, sortedEntries } from '../../std/sorted.ts'
+import { instantOf } from '../../std/time.ts'
+import { PROXY_MIN_SYNC_PERIOD } from '../latency.ts'
+import { sharedInformerOf, storeOf, type World } from '../world.ts'
+import { controllerNamed, KUBE_PROXY, subjectOf, type Wait } from './act.ts'
+import { endpointChangesBetween, storeSeenByProxy } from './endpoints.ts'
+import { kubeletWaits } from './kubelet-waits.ts'
+
+/** What a controller remembers about each key. */
+function savedStatesOf<State>(world: World, controller: string): readonly (readonly [string, State])[] {
+  const state = getSorted(world.controllers, controller)
+  return state ? (sortedEntries(state.savedStates) as [string, State][]) : []
+}
+
+/** The engine stores `renewTime` in a node's Lease only when the kubelet stops renewing it. */
+function heartbeatWaits(world: World): readonly Wait[] {
+  const store = storeOf(world)
+  return (listObjects(store, 'nodes') as readonly Node[]).flatMap((node) => {
+    const lease = getObject(store, LEASES, keyFor(LEASE_NAMESPACE, node.metadata.name)) as NodeLease | undefined
+    const renewTime = lease?.spec?.renewTime
+    const since = renewTime === undefined ? undefined : instantOf(renewTime)
+    if (since === undefined || readyConditionOf(node)?.status === 'Unknown') return []
+    return {
+      actor: controllerNamed('node-lifecycle-controller'),
+      reason: { type: 'heartbeat' },
+      subject: subjectOf(node),
+      since,
+      until: since + NODE_MONITOR_GRACE_PERIOD,
+    }
+  })
+}
+
+function tolerationWaits(world: World): readonly Wait[] {
+  const actor = controllerNamed('taint-eviction-controller')
+  return savedStatesOf<TimedEviction>(world, actor.name).flatMap(([key, { since, evictAt, isEvicted }]) => {
+    const pod = getObject(storeOf(world), 'pods', key)
+    if (isEvicted || !pod || isDeleting(pod)) return []
+    return { actor, reason: { type: 'toleration' }, subject: subjectOf(pod), since, until: evictAt }
+  })
+}
+
+/** An autoscaler that wants fewer Pods waits until the last recommendation that was as high as their number has left its window. */
+function stabilizationWaits(world: World): readonly Wait[] {
+  const actor = controllerNamed('horizontal-pod-autoscaler')
+  return savedStatesOf<{ readonly history?: ScalingHistory }>(world, actor.name).flatMap(([key, { history }]) => {
+    const autoscaler = getObject(storeOf(world), 'horizontalpodautoscalers.autoscaling', key) as
+      | HorizontalPodAutoscaler
+      | undefined
+    const recommendations = history?.recommendations ?? []
+    const replicas = autoscaler?.status?.desiredReplicas ?? 0
+    const lastHigh = recommendations.findLast((recommendation) => recommendation.replicas >= replicas)
+    if (!autoscaler?.spec || !lastHigh || lastHigh === recommendations.at(-1)) return []
+    if (replicas <= (autoscaler.spec.minReplicas ?? 1)) return []
+    const until = lastHigh.at + scaleDownWindowOf(autoscaler.spec.behavior)
+    return { actor, reason: { type: 'stabilization' }, subject: subjectOf(autoscaler), since: lastHigh.at, until }
+  })
+}
+
+function proxyWaits(world: World): readonly Wait[] {
+  const until = sharedInformerOf(world, 'kube-proxies').nextSyncAt ?? 0
+  const { added, removed } = endpointChangesBetween(storeSeenByProxy(world), storeOf(world))
+  return [...removed, ...added].map((key) => ({
+    actor: KUBE_PROXY,
+    reason: { type: 'proxy-sync' },
+    subject: { kind: 'Pod', key },
+    since: until - PROXY_MIN_SYNC_PERIOD,
+    until,
+  }))
+}
+
+/** The wait that ends first comes first. An actor that is stopped, or whose node has no power, waits for nothing. */
+export const waitsOf = (world: World): readonly Wait[] =>
+  [
+    ...heartbeatWaits(world),
+    ...tolerationWaits(world),
+    ...stabilizationWaits(world),
+    ...proxyWaits(world),
+    ...kubeletWaits(world),
+  ]
+    .filter(({ actor, until }) => until > world.now && !hasSorted(world.faults.down, actor.name))
+    .sort((a, b) => a.until - b.until)

@@ -1,0 +1,111 @@
+/** Says what a write to the API server means. Routine writes, such as Events, Leases and most statuses, mean nothing. */
+import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../api/object.ts'
+import type { PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
+import { getObject, type LoggedChange, listObjects, type Store } from '../../etcd/store.ts'
+import { isNodeReady, type Node, readyConditionOf } from '../../kinds/core/node/node.ts'
+import { conditionOf, isPodActive, isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { jsonEquals } from '../../std/json-value.ts'
+import { type Act, type Actor, type PodCount, subjectOf, type Write } from './act.ts'
+import { endpointChanges } from './endpoints.ts'
+
+type WriteAct = Pick<Act, 'action' | 'subject'>
+
+/** Kubernetes keeps these for itself. */
+const BOOKKEEPING = /^(events$|leases\.|endpoints$|ipaddresses\.|controllerrevisions\.)/
+
+/** Undefined unless a ReplicaSet owns the object, because other controllers do not decide by a count alone. */
+function podCountFor(store: Store, object: KubeObject): PodCount | undefined {
+  const owner = controllerOf(object)
+  if (owner?.kind !== 'ReplicaSet') return undefined
+  const key = keyFor(object.metadata.namespace, owner.name)
+  const replicaSet = getObject(store, 'replicasets.apps', key) as ReplicaSet | undefined
+  if (!replicaSet) return undefined
+  const pods = listObjects(store, 'pods', object.metadata.namespace) as readonly Pod[]
+  const found = pods.filter((pod) => controllerOf(pod)?.uid === owner.uid && isPodActive(pod)).length
+  return { found, wanted: replicaSet.spec?.replicas ?? 1 }
+}
+
+const isUnschedulable = (pod: Pod): boolean => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable'
+
+const isDisruptionTarget = (object: KubeObject): boolean =>
+  object.kind === 'Pod' && conditionOf(object as Pod, 'DisruptionTarget')?.status === 'True'
+
+function readinessWrite(wasReady: boolean, isReady: boolean): Write | undefined {
+  if (wasReady === isReady) return undefined
+  return { type: isReady ? 'mark-ready' : 'mark-not-ready' }
+}
+
+function podWrite(before: Pod, after: Pod): Write | undefined {
+  if (!before.spec.nodeName && after.spec.nodeName) return { type: 'bind', node: after.spec.nodeName }
+  if (!isUnschedulable(before) && isUnschedulable(after)) return { type: 'find-no-node' }
+  return isDeleting(after) ? undefined : readinessWrite(isPodReady(before), isPodReady(after))
+}
+
+function nodeWrite(before: Node, after: Node): Write | undefined {
+  const fellSilent = isNodeReady(before) && readyConditionOf(after)?.status === 'Unknown'
+  return fellSilent ? { type: 'mark-silent' } : readinessWrite(isNodeReady(before), isNodeReady(after))
+}
+
+function claimWrite(before: PersistentVolumeClaim, after: PersistentVolumeClaim): Write | undefined {
+  const becameBound = before.status?.phase !== 'Bound' && after.status?.phase === 'Bound'
+  return becameBound ? { type: 'bind-volume', volume: after.spec.volumeName ?? '' } : undefined
+}
+
+function ownerWrite(before: KubeObject, after: KubeObject): Write | undefined {
+  if (controllerOf(before)?.uid === controllerOf(after)?.uid) return undefined
+  return { type: controllerOf(after) ? 'adopt' : 'release' }
+}
+
+function scaleWrite(before: KubeObject, after: KubeObject): Write | undefined {
+  const from = (before as ReplicaSet).spec?.replicas
+  const to = (after as ReplicaSet).spec?.replicas
+  return typeof from === 'number' && typeof to === 'number' && from !== to ? { type: 'scale', from, to } : undefined
+}
+
+function writeOfKind(before: KubeObject, after: KubeObject): Write | undefined {
+  switch (after.kind) {
+    case 'Pod':
+      return podWrite(before as Pod, after as Pod)
+    case 'Node':
+      return nodeWrite(before as Node, after as Node)
+    case 'PersistentVolumeClaim':
+      return claimWrite(before as PersistentVolumeClaim, after as PersistentVolumeClaim)
+    default:
+      return scaleWrite(before, after)
+  }
+}
+
+const specOf = (object: KubeObject): unknown => (object as { readonly spec?: unknown }).spec
+
+function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): Write | undefined {
+  const countFor = (object: KubeObject): PodCount | undefined =>
+    actor.name === 'replicaset-controller' ? podCountFor(store, object) : undefined
+  if (!before) return { type: 'create', count: countFor(after!) }
+  if (isDeleting(before) && !after) return { type: 'remove' }
+  if (!after || (isDeleting(after) && !isDeleting(before)))
+    return isDisruptionTarget(before) ? { type: 'evict' } : { type: 'delete', count: countFor(before) }
+  const known = writeOfKind(before, after) ?? ownerWrite(before, after)
+  if (known) return known
+  // A user also changes labels and data. Of a controller's other writes, only those of a spec are news, and a node's taints only
+  // repeat its conditions.
+  const hasNewSpec = after.kind !== 'Node' && !jsonEquals(specOf(before), specOf(after))
+  return actor.role === 'user' || hasNewSpec ? { type: 'update' } : undefined
+}
+
+/** The acts are about the Pods, because a slice is only the list that they are on. */
+function endpointActs({ before, after }: LoggedChange): readonly WriteAct[] {
+  const { added, removed } = endpointChanges(before, after)
+  return [
+    ...removed.map((key): WriteAct => ({ action: { type: 'unlist-endpoint' }, subject: { kind: 'Pod', key } })),
+    ...added.map((key): WriteAct => ({ action: { type: 'list-endpoint' }, subject: { kind: 'Pod', key } })),
+  ]
+}
+
+/** `store` is the store before the write. */
+export function actsOfWrite(change: LoggedChange, actor: Actor, store: Store): readonly WriteAct[] {
+  const object = (change.after ?? change.before)!
+  if (BOOKKEEPING.test(change.resource)) return []
+  if (object.kind === 'EndpointSlice' && actor.role === 'controller') return endpointActs(change)
+  const action = writeOf(change, actor, store)
+  return action ? [{ action, subject: subjectOf(object) }] : []
+}
