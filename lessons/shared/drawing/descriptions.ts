@@ -14,7 +14,15 @@ const LINK_STATES: Readonly<Record<LinkType, Readonly<Record<DrawingLanguage, st
   mount: { en: 'mounted', 'zh-cn': '已挂载' },
   grant: { en: 'allowed', 'zh-cn': '已授权' },
   reference: { en: 'related', 'zh-cn': '相关联' },
+  act: { en: 'acts on it', 'zh-cn': '正在对其操作' },
+  wait: { en: 'waits for it', 'zh-cn': '正在等待它' },
 }
+
+export const DIVISION_TEXTS = {
+  known: { en: 'What Kubernetes knows', 'zh-cn': 'Kubernetes 知道的' },
+  real: { en: 'What really runs', 'zh-cn': '实际运行的' },
+  outdated: { en: 'out of date', 'zh-cn': '记录已过时' },
+} as const
 
 const joined = (texts: readonly (string | undefined)[], separator = ', '): string =>
   texts.filter(Boolean).join(separator)
@@ -25,9 +33,11 @@ const textsOf = ({ caption, name, status, lines = [] }: Item | Part): readonly (
   ...lines.map(({ text }) => text),
 ]
 
-export function describeItem(item: Item): string {
+export function describeItem(item: Item, language: DrawingLanguage): string {
   const parts = isArea(item) ? [] : (item.parts ?? [])
-  return joined([...textsOf(item), ...parts.flatMap(textsOf), item.fullName === item.name ? '' : item.fullName])
+  const outdated = !isArea(item) && item.isOutdated ? DIVISION_TEXTS.outdated[language] : ''
+  const fullName = item.fullName === item.name ? '' : item.fullName
+  return joined([...textsOf(item), outdated, ...parts.flatMap(textsOf), fullName])
 }
 
 /** `Service web → web A` */

@@ -4,12 +4,14 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useWidth } from '../use-width.ts'
 import { type Attributes, type Canvas, stretched } from './canvas.ts'
 import type { DrawingLanguage } from './descriptions.ts'
+import { drawDivision } from './division.ts'
 import { moveFocus } from './focus.ts'
 import { areaGround, drawItem } from './items.ts'
 import { type Layout, layoutOf } from './layout.ts'
 import { drawHandle, drawWire } from './links.ts'
 import { ActionMenu } from './menu.ts'
 import { type Drawing, isArea, type Target } from './model.ts'
+import { useMotion } from './use-motion.ts'
 
 export interface DrawingProps {
   readonly drawing: Drawing
@@ -47,6 +49,7 @@ export function ClusterDrawing(props: DrawingProps): ComponentChildren {
   const [opened, setOpened] = useState<string>()
   const [focused, setFocused] = useState<string>()
   useKeptFocus(element)
+  useMotion(element, layout)
 
   const places = [...layout.places.values()].filter(({ item }) => item.emphasis !== 'hidden' && item.kind !== 'Row')
   const targets: readonly Target[] = [...places.map(({ item }) => item), ...layout.routes.map(({ link }) => link)]
@@ -90,6 +93,7 @@ export function ClusterDrawing(props: DrawingProps): ComponentChildren {
     h(
       'svg',
       { width: '100%', height, role: 'none', onKeyDown: moveFocus },
+      drawDivision(canvas),
       places.filter(({ item }) => isArea(item)).map((place) => areaGround(canvas, place)),
       stretched(layout, { x: 0, y: 0, width, height }, routes.map(drawWire)),
       places.map((place) => drawItem(canvas, place)),

@@ -2,11 +2,22 @@
 import { type ComponentChildren, h } from 'preact'
 import { iconOf, kindNamed, outlineOf } from '../kind-shapes.ts'
 import { el } from '../markup.ts'
+import { actorContent } from './actor.ts'
 import { type Attributes, type Canvas, described, placed, sign, stretched } from './canvas.ts'
 import { describeItem } from './descriptions.ts'
-import { type Area, type Box, type Item, isArea, isDisk, type Line, type Part, type Tone } from './model.ts'
+import {
+  type Area,
+  type Box,
+  type Item,
+  isArea,
+  isDisk,
+  type Line,
+  type Part,
+  shapeOfItem,
+  type Tone,
+} from './model.ts'
 import type { Place } from './routes.ts'
-import { clamp, GAP, statusWidth, textWidth } from './sizes.ts'
+import { clamp, GAP, isNarrowActor, statusWidth, textWidth } from './sizes.ts'
 
 const COLOURS = 6
 const MIN_WIDTH_FOR_TEXT = 28
@@ -69,6 +80,7 @@ function podName(name: string): ComponentChildren {
 
 function boxContent(box: Box, width: number): ComponentChildren {
   const { kind, caption, name, status, lines, parts = [], tone = 'normal' } = box
+  if (box.actor) return actorContent(box, box.actor)
   if (width < MIN_WIDTH_FOR_TEXT) return el('span.drawing-status', TILE_SIGNS[tone])
   return spaced(
     caption && el('span.drawing-caption', icon(box), caption),
@@ -98,14 +110,16 @@ const areaContent = ({ caption, name, status, lines = [] }: Area): ComponentChil
 /** The outlines that a border cannot follow. */
 function outline({ layout }: Canvas, place: Place): ComponentChildren {
   const { item, width, height } = place
-  if (isArea(item) || !(isDisk(item) || item.kind === 'Service')) return null
-  const d = outlineOf(isDisk(item) ? 'Disk' : item.kind, { x: 0, y: 0, width, height })
+  const shape = shapeOfItem(item)
+  if (shape !== 'Disk' && shape !== 'Service') return null
+  const d = outlineOf(shape, { x: 0, y: 0, width, height })
   return stretched(layout, place, h('path', { class: 'drawing-outline', d }))
 }
 
 const paintOf = (item: Item): Attributes => ({
   key: item.id,
-  'data-shape': isDisk(item) ? 'Disk' : item.kind,
+  'data-shape': shapeOfItem(item),
+  'data-outdated': (!isArea(item) && item.isOutdated) || undefined,
   'data-ink': item.tone ?? 'normal',
   'data-colour': isArea(item) || item.colour === undefined ? undefined : item.colour % COLOURS,
   'data-emphasis': item.emphasis,
@@ -117,6 +131,7 @@ export const areaGround = ({ layout }: Canvas, place: Place): ComponentChildren 
 
 /** Text becomes smaller before it is cut off. */
 function textSizeClasses({ item, width }: Place): string {
+  if (shapeOfItem(item) === 'Actor') return isNarrowActor(width) ? ' is-stacked' : ''
   const { name, lines = [] } = item
   const widest = Math.max(statusWidth(item), ...lines.map(({ text, wraps }) => (wraps ? 0 : textWidth(text))))
   const hasSmallName = width < Math.max(MIN_WIDTH_FOR_LARGE_TEXT, textWidth(name, 14) + GAP)
@@ -141,9 +156,13 @@ export function drawItem(canvas: Canvas, place: Place): ComponentChildren {
   const action = item.actions?.[0]
   return h(
     'g',
-    { class: 'drawing-item', ...paintOf(item) },
+    { class: 'drawing-item', 'data-item': item.id, ...paintOf(item) },
     outline(canvas, place),
-    h('foreignObject', placed(layout, place), described(canvas, item, describeItem(item), attributes, content)),
+    h(
+      'foreignObject',
+      placed(layout, place),
+      described(canvas, item, describeItem(item, canvas.language), attributes, content),
+    ),
     action && sign(layout, corner, action.isImmediate ? 'remove' : 'menu', canvas.buttonFor(item)),
   )
 }

@@ -1,23 +1,41 @@
 /** Places the boxes and areas of a drawing at a given width, and finds the ways of its links. */
 import { sum } from '#engine/std/lists.ts'
-import { type Area, type Drawing, fillsRow, type Item, isArea, type Link } from './model.ts'
+import { type Area, type Drawing, fillsRow, type Item, isArea, type Link, type Rows } from './model.ts'
 import { type Band, bottomOf, middleOf, type Place, type Placement, type Route, routesOf } from './routes.ts'
-import { AREA_TOP, cellsOf, clamp, GAP, heightOf, leastWidth, MAX_PITCH, textWidth, wantedWidth } from './sizes.ts'
+import {
+  AREA_TOP,
+  actorHeight,
+  cellsOf,
+  clamp,
+  GAP,
+  heightOf,
+  leastWidth,
+  MAX_PITCH,
+  RESIDENT_TOP,
+  residentWidth,
+  textWidth,
+  wantedWidth,
+} from './sizes.ts'
 
 export interface Layout extends Placement {
   readonly height: number
   readonly routes: readonly Route[]
+  /** Where the panel of a drawing's `knowledge` ends. */
+  readonly panelBottom?: number | undefined
 }
 
 const LINK_LENGTH = 36
 const MAX_LABEL_WIDTH = 110
+/** Room for the heading of the records, or of what really runs. */
+const HEADING = 22
 
 const mean = (numbers: readonly number[]): number => sum(numbers) / numbers.length
 
 /** Neighbours leave room for a link between them. */
 function gapIn(row: readonly Item[], links: readonly Link[]): number {
   const ids = new Set<string | undefined>(row.filter((item) => !fillsRow(item)).map(({ id }) => id))
-  const within = links.filter(({ from, to }) => ids.has(from) && ids.has(to))
+  // The links of actors come and go, and must not move anything.
+  const within = links.filter(({ from, to, type }) => ids.has(from) && ids.has(to) && type !== 'act' && type !== 'wait')
   return Math.max(GAP, ...within.map(({ label }) => clamp(textWidth(label) + 2 * GAP, LINK_LENGTH, MAX_LABEL_WIDTH)))
 }
 
@@ -58,58 +76,93 @@ function leftEdges(
 }
 
 function placeBoxes(area: Area, place: Place): readonly Place[] {
-  const { columns, pitch, width, height } = cellsOf(area, place.width)
+  const { rows, columns, pitch, width, height } = cellsOf(area, place.width)
   const top = place.y + (area.kind === 'Row' ? 0 : AREA_TOP)
-  return area.boxes.flatMap((item, index) => {
+  const boxes = area.boxes.flatMap((item, index) => {
     const x = middleOf(place) + ((index % columns) - (columns - 1) / 2) * pitch - width / 2
     const y = top + Math.floor(index / columns) * (height + GAP)
     return item ? { item, x, y, width, height, band: place.band } : []
   })
+  if (!area.resident) return boxes
+  const resident: Place = {
+    item: area.resident,
+    x: middleOf(place) - residentWidth(place.width) / 2,
+    y: top + rows * (height + GAP) - GAP + RESIDENT_TOP,
+    width: residentWidth(place.width),
+    height: actorHeight(residentWidth(place.width)),
+    band: place.band,
+  }
+  return [...boxes, resident]
 }
 
 /** Frames follow each other closely. Elsewhere there is room for links, whether or not there are any at the moment. */
-function topAfter(above: Band | undefined, items: readonly Item[]): number {
-  if (!above) return 0
+function spaceBetween(above: Band, items: readonly Item[]): number {
   const isClose = items.every(fillsRow) && above.places.every(({ item }) => fillsRow(item) && item.kind !== 'Row')
-  return above.bottom + (isClose ? 2 * GAP : LINK_LENGTH)
+  return isClose ? 2 * GAP : LINK_LENGTH
 }
 
-function nextBand({ width, bands, places }: Placement, items: readonly Item[], gap: number): Band {
+/** Where some rows go. */
+interface Section {
+  readonly top: number
+  /** Kept free on both sides. */
+  readonly margin: number
+  readonly spaceBetween: (above: Band, items: readonly Item[]) => number
+}
+
+/** Its rows leave room only for the arrows of actors. */
+const PANEL: Section = { top: HEADING, margin: GAP, spaceBetween: () => 2 * GAP }
+
+function placeRow(
+  { width: fullWidth, bands, places }: Placement,
+  items: readonly Item[],
+  gap: number,
+  top: number,
+  margin: number,
+): Band {
+  const width = fullWidth - 2 * margin
   const widths = widthsOf(items, width - gap * (items.length - 1))
   const pitch = Math.min(MAX_PITCH, width / items.length)
   const middles = items.map(({ under = [], at }, index) => {
     const above = under.flatMap((id) => places.get(id) ?? [])
-    if (above.length > 0) return mean(above.map(middleOf))
+    if (above.length > 0) return mean(above.map(middleOf)) - margin
     return at === undefined ? width / 2 + (index - (items.length - 1) / 2) * pitch : at * width
   })
   const lefts = leftEdges(middles, widths, gap, width)
   const heights = items.map((item, index) => heightOf(item, widths[index]!))
   const tallest = Math.max(...heights)
-  const top = topAfter(bands.at(-1), items)
   const placed = items.map((item, index): Place => {
     const height = fillsRow(item) ? tallest : heights[index]!
     const y = gap > GAP ? top + (tallest - height) / 2 : top
-    return { item, x: lefts[index]!, y, width: widths[index]!, height, band: bands.length }
+    return { item, x: margin + lefts[index]!, y, width: widths[index]!, height, band: bands.length }
   })
   return { top, bottom: Math.max(...placed.map(bottomOf)), places: placed }
 }
 
-export function layoutOf({ rows, links }: Drawing, width: number): Layout {
+export function layoutOf({ knowledge, rows, links }: Drawing, width: number): Layout {
   const bands: Band[] = []
   const places = new Map<string, Place>()
   const placement = { width, bands, places }
-  for (const row of rows) {
-    const gap = gapIn(row, links)
-    for (const items of wrapped(row, width, gap)) {
-      const band = nextBand(placement, items, gap)
-      bands.push(band)
-      const all = band.places.flatMap((place) =>
-        isArea(place.item) ? [place, ...placeBoxes(place.item, place)] : place,
-      )
-      for (const place of all) places.set(place.item.id, place)
+
+  /** Returns the bottom of the section. */
+  function placeSection(sectionRows: Rows, { top, margin, spaceBetween }: Section): number {
+    let above: Band | undefined
+    for (const row of sectionRows) {
+      const gap = gapIn(row, links)
+      for (const items of wrapped(row, width - 2 * margin, gap)) {
+        above = placeRow(placement, items, gap, above ? above.bottom + spaceBetween(above, items) : top, margin)
+        bands.push(above)
+        const all = above.places.flatMap((place) =>
+          isArea(place.item) ? [place, ...placeBoxes(place.item, place)] : place,
+        )
+        for (const place of all) places.set(place.item.id, place)
+      }
     }
+    return above?.bottom ?? top
   }
+
+  const panelBottom = knowledge && placeSection(knowledge, PANEL) + GAP
+  const bottom = placeSection(rows, { top: panelBottom ? panelBottom + HEADING : 0, margin: 0, spaceBetween })
   const routes = routesOf(placement, links)
-  const height = Math.max(bands.at(-1)?.bottom ?? 0, ...routes.map(({ middle }) => middle.y + AREA_TOP))
-  return { ...placement, routes, height: Math.ceil(height) }
+  const height = Math.max(bottom, ...routes.map(({ middle }) => middle.y + AREA_TOP))
+  return { ...placement, routes, panelBottom, height: Math.ceil(height) }
 }

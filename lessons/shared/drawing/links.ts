@@ -16,6 +16,8 @@ const TONES: Readonly<Record<LinkType, Tone>> = {
   mount: 'idle',
   grant: 'good',
   reference: 'idle',
+  act: 'normal',
+  wait: 'warning',
 }
 
 const HANDLE = 28
@@ -42,11 +44,13 @@ function arrowhead(points: readonly Point[]): string {
 /** Requests go downwards unless an arrow says otherwise. */
 export function drawWire({ link, points }: Route): ComponentChildren {
   const d = pathOf(points)
-  const hasArrow = link.type === 'grant' || (link.type !== 'mount' && points.at(-1)!.y <= points[0]!.y)
+  const isUndirected = link.type === 'mount' || link.type === 'wait'
+  const hasArrow = link.type === 'grant' || link.type === 'act' || (!isUndirected && points.at(-1)!.y <= points[0]!.y)
   return h(
     'g',
     { class: 'drawing-wire', ...paintOf(link) },
     h('path', { d }),
+    link.type === 'act' && h('path', { class: 'drawing-message-dot', d, pathLength: 1 }),
     hasArrow && h('path', { d: arrowhead(points) }),
     (link.type === 'flowing' || link.type === 'failing') && h('path', { class: 'drawing-requests', d }),
   )

@@ -1,6 +1,9 @@
 /**
  * What a drawing of a cluster shows, as plain data in the reader's language. Figures, the Map, the player and the reports
  * translate their data to it. `layout.ts` places it, and `drawing.ts` draws it.
+ *
+ * A shape means one thing. A card is a record in the API server, a rounded box is something that runs, a beige area is a node, and a
+ * circle is an actor. A hexagon is a Service's address, and a cylinder is a disk. Colour shows the owner or the version.
  */
 
 /**
@@ -43,8 +46,8 @@ export interface Target {
 
 interface Labelled extends Target {
   /**
-   * Decides the shape. `Client`, `Service`, `Pod` and `Node` have their own, and `Volume`, `PersistentVolume` and
-   * `PersistentVolumeClaim` are disks. Any other kind is a plain box with the icon of that kind, if there is one.
+   * Decides the shape (see `shapeOfItem`). A kind of the API that has no shape of its own is a card, with the icon of that kind if
+   * there is one.
    */
   readonly kind: string
   /** Short, such as `web A` or `Service web`. */
@@ -68,6 +71,23 @@ export interface Box extends Labelled {
   readonly colour?: number | undefined
   /** The containers of a Pod, and a volume that they share. */
   readonly parts?: readonly Part[] | undefined
+  /** Makes a Pod, a node or a Service a card: this is its record, and not the thing that runs. */
+  readonly isRecord?: boolean | undefined
+  /** The record says something that is no longer true. It is hatched, and a legend says why. */
+  readonly isOutdated?: boolean | undefined
+  /** Makes the box an actor: a circle, with its name and its `status` beside it. */
+  readonly actor?: ActorLook | undefined
+}
+
+export interface ActorLook {
+  /** The path of its icon, on a grid of 16 by 16. */
+  readonly icon: string
+  /** Its `status` is what it does now, what it did last, what it waits for, what its job is, or that it does not run. */
+  readonly state: 'acting' | 'acted' | 'waiting' | 'idle' | 'stopped'
+  /** The number of its act, counted from the reader's last input. */
+  readonly number?: number | undefined
+  /** The share of its wait that is left, between 0 and 1. */
+  readonly timeLeft?: number | undefined
 }
 
 export interface Part extends Pick<Labelled, 'name' | 'caption' | 'status' | 'tone' | 'lines'> {
@@ -77,7 +97,7 @@ export interface Part extends Pick<Labelled, 'name' | 'caption' | 'status' | 'to
 
 /**
  * Holds boxes. Areas of the kinds `Node`, `Area` and `Row` share the whole width of their row, and others are as wide as their
- * content. A `Row` only arranges its boxes, and has neither a frame nor a name.
+ * content. Only a `Node` is beige. A `Row` only arranges its boxes, and has neither a frame nor a name.
  */
 export interface Area extends Labelled {
   /** An undefined entry keeps a place free, so that no box moves when another comes or goes. */
@@ -89,6 +109,8 @@ export interface Area extends Labelled {
   readonly grid?: Grid | undefined
   /** Its boxes are small tiles without text. */
   readonly isDense?: boolean | undefined
+  /** An actor that runs in the area, such as a node's kubelet. It stands below the boxes. */
+  readonly resident?: Box | undefined
 }
 
 export interface Grid {
@@ -104,9 +126,21 @@ export interface Grid {
 
 /**
  * Requests move along a `flowing` link, and move and fail along a `failing` one. An `open` link could carry them, an `idle` one
- * gets none, a `broken` one leads to nothing that works, and a `blocked` one has a barrier.
+ * gets none, a `broken` one leads to nothing that works, and a `blocked` one has a barrier. `act` leads from an actor to what it
+ * acts on, and `wait` to what it waits for.
  */
-export type LinkType = 'flowing' | 'failing' | 'open' | 'idle' | 'broken' | 'blocked' | 'mount' | 'grant' | 'reference'
+export type LinkType =
+  | 'flowing'
+  | 'failing'
+  | 'open'
+  | 'idle'
+  | 'broken'
+  | 'blocked'
+  | 'mount'
+  | 'grant'
+  | 'reference'
+  | 'act'
+  | 'wait'
 
 export interface Link extends Target {
   /** The IDs of boxes or areas. Without `to`, the link ends in the open. */
@@ -121,9 +155,16 @@ export interface Link extends Target {
 
 export type Item = Box | Area
 
+/** From top to bottom, each from left to right. A row that is too long for the width continues below. */
+export type Rows = readonly (readonly Item[])[]
+
 export interface Drawing {
-  /** From top to bottom, each from left to right. A row that is too long for the width continues below. */
-  readonly rows: readonly (readonly Item[])[]
+  /**
+   * What Kubernetes knows: the records in the API server, and the actors that see only those. They stand in a panel, and `rows`
+   * are then what really runs. Without it, each object is drawn once.
+   */
+  readonly knowledge?: Rows | undefined
+  readonly rows: Rows
   readonly links: readonly Link[]
 }
 
@@ -131,9 +172,25 @@ export const isArea = (item: Item): item is Area => 'boxes' in item
 
 export const fillsRow = (item: Item): boolean => isArea(item) && ['Node', 'Area', 'Row'].includes(item.kind)
 
-export const isDisk = ({ kind }: Pick<Item, 'kind'>): boolean =>
-  ['Volume', 'PersistentVolume', 'PersistentVolumeClaim'].includes(kind)
+export const isDisk = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'Volume' || kind === 'Disk'
+
+export type Shape = 'Actor' | 'Card' | 'Pod' | 'Program' | 'Service' | 'Disk' | 'Node' | 'Group'
+
+/** Besides Pods, these kinds of boxes run. They are rounded too, but have no colour. */
+const PROGRAM_KINDS = ['Client', 'Component', 'Container', 'Note']
+
+export function shapeOfItem(item: Item): Shape {
+  if (isArea(item)) return item.kind === 'Node' ? 'Node' : 'Group'
+  if (item.actor) return 'Actor'
+  if (item.isRecord) return 'Card'
+  if (item.kind === 'Pod' || item.kind === 'Service') return item.kind
+  if (isDisk(item)) return 'Disk'
+  return PROGRAM_KINDS.includes(item.kind) ? 'Program' : 'Card'
+}
+
+const withContent = (item: Item): readonly Item[] =>
+  isArea(item) ? [item, ...[...item.boxes, item.resident].filter((box) => box !== undefined)] : [item]
 
 /** All areas and boxes, in the order of reading. */
-export const itemsOf = ({ rows }: Drawing): readonly Item[] =>
-  rows.flat().flatMap((item) => (isArea(item) ? [item, ...item.boxes.filter((box) => box !== undefined)] : [item]))
+export const itemsOf = ({ knowledge = [], rows }: Drawing): readonly Item[] =>
+  [...knowledge, ...rows].flat().flatMap(withContent)

@@ -1,6 +1,6 @@
 /** The ways of links. They bend between the rows, and pass beside boxes, which would otherwise seem to be their ends. */
 import { type Item, isArea, type Link } from './model.ts'
-import { clamp, GAP } from './sizes.ts'
+import { CIRCLE, clamp, GAP, RESIDENT_TOP } from './sizes.ts'
 
 export interface Point {
   readonly x: number
@@ -93,8 +93,17 @@ function wayOut(placement: Placement, place: Place, edge: 'top' | 'bottom', x = 
   ]
 }
 
-/** The place nearest to `wanted` at which a link can cross a band. */
-function passage({ places }: Band, wanted: number): number {
+/** A `Row` has no frame, so a link can pass between its boxes. */
+function obstaclesIn({ places }: Placement, band: Band): readonly Place[] {
+  return band.places.flatMap((place) => {
+    const { item } = place
+    if (!isArea(item) || item.kind !== 'Row') return place
+    return item.boxes.flatMap((box) => (box && places.get(box.id)) ?? [])
+  })
+}
+
+/** The place nearest to `wanted` at which a link can pass these obstacles. */
+function passage(places: readonly Place[], wanted: number): number {
   const index = places.findIndex((place) => place.x - GAP / 2 < wanted && wanted < rightOf(place) + GAP / 2)
   const place = places[index]
   if (!place) return wanted
@@ -121,7 +130,7 @@ function wayDown(
   const end = arrival[0]!
   const points = [...wayOut(placement, from, 'bottom', start)]
   for (const band of placement.bands.slice(from.band + 1, to.band)) {
-    const x = clamp(passage(band, halfway(points.at(-1)!, end).x), 0, placement.width)
+    const x = clamp(passage(obstaclesIn(placement, band), halfway(points.at(-1)!, end).x), 0, placement.width)
     points.push(...curve(points.at(-1)!, { x, y: band.top }), { x, y: band.bottom })
   }
   return { points: [...points, ...curve(points.at(-1)!, end), ...arrival], middle: halfway(points.at(-1)!, end) }
@@ -163,6 +172,37 @@ function wayAcross(placement: Placement, left: Place, right: Place): Way {
   return { points: [...departure, ...arch, ...arrival], middle: arch[CURVE_STEPS / 2]! }
 }
 
+/** From the bottom of a box to a point below it in the same area, past the boxes in between. */
+function wayDownInArea(placement: Placement, from: Place, end: Point): readonly Point[] {
+  const level = end.y - RESIDENT_TOP
+  const start = { x: clamp(end.x, from.x + 2 * GAP, rightOf(from) - 2 * GAP), y: bottomOf(from) }
+  const isFree = !isObstructed(placement, start, { x: start.x, y: level })
+  const departure = isFree ? [start] : wayOut(placement, from, 'bottom').slice(0, -1)
+  const corner = { x: departure.at(-1)!.x, y: Math.max(level + GAP, departure.at(-1)!.y) }
+  return [...departure, ...curve(corner, end)]
+}
+
+/** It starts at the actor's circle, which is at the top left of its place. */
+function wayFromActor(placement: Placement, actor: Place, to: Place): Way {
+  const x = actor.x + CIRCLE / 2
+  const top = { x, y: actor.y }
+  if (to.band > actor.band) {
+    const way = wayDown(placement, actor, to, x, middleOf(to))
+    return { ...way, points: [{ x, y: actor.y + CIRCLE }, ...way.points] }
+  }
+  if (to.band < actor.band) {
+    const departure = clamp(x, to.x + 2 * GAP, rightOf(to) - 2 * GAP)
+    return reversed(wayDown(placement, to, actor, departure, x))
+  }
+  if (bottomOf(to) <= actor.y) return { points: wayDownInArea(placement, to, top).toReversed(), middle: top }
+  const left = { x: actor.x, y: actor.y + CIRCLE / 2 }
+  const end = { x: rightOf(to), y: left.y }
+  if (end.x <= left.x && !isObstructed(placement, left, end)) return straight(left, end)
+  const below = { x: middleOf(to), y: bottomOf(to) }
+  const level = placement.bands[actor.band]!.bottom + ARCH_HEIGHT
+  return { points: curve({ x, y: actor.y + CIRCLE }, below, level), middle: below }
+}
+
 /** Without `to`, the way ends in the open. */
 export function wayBetween(placement: Placement, from: Place, to: Place | undefined): Way {
   if (!to) {
@@ -170,6 +210,7 @@ export function wayBetween(placement: Placement, from: Place, to: Place | undefi
     const middle = { x: points.at(-1)!.x, y: points.at(-1)!.y + OPEN_END }
     return { points: [...points, middle], middle }
   }
+  if (!isArea(from.item) && from.item.actor) return wayFromActor(placement, from, to)
   if (from.band === to.band)
     return from.x <= to.x ? wayAcross(placement, from, to) : reversed(wayAcross(placement, to, from))
   return from.band < to.band ? wayDown(placement, from, to) : wayUp(placement, from, to)

@@ -13,12 +13,22 @@ const LINE = 16
 const CONTAINER = 42
 const AREA_NAME = 32
 const DISK_LID = 12
+/** The diameter of an actor's circle. */
+export const CIRCLE = 34
+/** Above a node's kubelet, for its arrows. */
+export const RESIDENT_TOP = 22
+/** With a kubelet, the name of a node needs less room around it. */
+const RESIDENT_OVERLAP = 4
 
 const PADDING = 14
 const TILE = 24
 const MAX_TILE_COLUMNS = 12
 const MAX_COLUMNS = 4
 const WIDTHS = { least: 84, usual: 128, wrapped: 240, most: 360, withContainers: 480 }
+const ACTOR_WIDTHS = { least: 150, usual: 280 }
+/** The messages of `acts/wording.ts` fit this width on one line. */
+const LONGEST_MESSAGE = 310
+const MESSAGE_PADDING = 12
 const NAME_SIZE = 14.5
 const SMALL_SIZE = 12
 const ICON = 20
@@ -55,7 +65,20 @@ function rowsOfText({ text, wraps }: Line, width: number): number {
 const heightOfLines = ({ lines = [] }: Item, width: number): number =>
   LINE * sum(lines.map((line) => rowsOfText(line, width)))
 
+/** A narrow actor has its message below its circle, and not beside it. */
+export const isNarrowActor = (width: number): boolean => width < ACTOR_WIDTHS.least - 2 * GAP
+
+/** It has room for any message, so that nothing moves when it speaks. */
+export function actorHeight(width: number): number {
+  const room = width - MESSAGE_PADDING - (isNarrowActor(width) ? 0 : CIRCLE + GAP)
+  const heading = isNarrowActor(width) ? CIRCLE : LINE
+  return Math.max(CIRCLE, heading + LINE * Math.ceil(LONGEST_MESSAGE / Math.max(room, 2 * TILE)) + GAP / 2)
+}
+
+export const residentWidth = (areaWidth: number): number => Math.min(areaWidth - 2 * GAP, WIDTHS.most + 2 * GAP)
+
 function boxHeight(box: Box, width: number): number {
+  if (box.actor) return actorHeight(width)
   const texts = [box.caption, box.name, box.status].filter((text) => text !== undefined)
   const containers = box.parts?.filter(({ kind }) => kind === 'Container').length ?? 0
   const lid = isDisk(box) ? DISK_LID : 0
@@ -79,13 +102,18 @@ function cellWidth({ boxes, grid, isDense }: Area): number {
 
 /** The width of an item that has enough room. */
 export function wantedWidth(item: Item): number {
+  if (!isArea(item) && item.actor) return ACTOR_WIDTHS.usual
   if (!isArea(item)) return item.parts?.length ? WIDTHS.withContainers : widthOfTexts(item)
   const columns = item.grid?.columns ?? Math.min(item.boxes.length, item.isDense ? MAX_TILE_COLUMNS : MAX_COLUMNS)
   return Math.max(widthOfTexts(item), GAP + columns * (cellWidth(item) + GAP))
 }
 
 /** A row continues below rather than make an item narrower than this. */
-export const leastWidth = (item: Item): number => (isArea(item) && item.grid ? 2 * TILE : WIDTHS.least + 2 * GAP)
+export function leastWidth(item: Item): number {
+  if (!isArea(item)) return item.actor ? ACTOR_WIDTHS.least : WIDTHS.least + 2 * GAP
+  if (!item.grid) return WIDTHS.least + 2 * GAP
+  return item.kind === 'Row' ? item.grid.columns * (WIDTHS.least + GAP) : 2 * TILE
+}
 
 /** The places for the boxes of an area. */
 export interface Cells {
@@ -125,5 +153,7 @@ export function heightOf(item: Item, width: number): number {
   const { rows, height } = cellsOf(item, width)
   const content = rows * (height + GAP) - GAP
   if (item.kind === 'Row') return Math.max(0, content)
-  return AREA_TOP + content + AREA_NAME + (item.lines?.length ? heightOfLines(item, width) + GAP / 2 : 0)
+  const resident = item.resident ? RESIDENT_TOP + actorHeight(residentWidth(width)) - RESIDENT_OVERLAP : 0
+  const lines = item.lines?.length ? heightOfLines(item, width) + GAP / 2 : 0
+  return AREA_TOP + content + resident + AREA_NAME + lines
 }

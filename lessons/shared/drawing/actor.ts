@@ -1,0 +1,46 @@
+/** Draws an actor: its circle, its name and its message. While it waits, a ring around the circle runs out. */
+import { type ComponentChildren, h } from 'preact'
+import { el } from '../markup.ts'
+import type { ActorLook, Box } from './model.ts'
+import { CIRCLE, clamp } from './sizes.ts'
+
+/** The icons are drawn on a grid of 16 by 16, in the middle of the circle. */
+const ICON_MIDDLE = 8
+const RING_RADIUS = 15.3
+const DISC_RADIUS = 12.5
+
+function circle({ icon, state, timeLeft }: ActorLook): ComponentChildren {
+  const corner = ICON_MIDDLE - CIRCLE / 2
+  const middle = { cx: ICON_MIDDLE, cy: ICON_MIDDLE }
+  const ring = timeLeft !== undefined && [
+    h('circle', { class: 'drawing-ring-track', ...middle, r: RING_RADIUS }),
+    h('circle', {
+      class: 'drawing-ring',
+      ...middle,
+      r: RING_RADIUS,
+      pathLength: 100,
+      'stroke-dasharray': `${Math.round(100 * clamp(timeLeft, 0, 1))} 100`,
+      transform: `rotate(-90 ${ICON_MIDDLE} ${ICON_MIDDLE})`,
+    }),
+  ]
+  return h(
+    'svg',
+    { class: 'drawing-circle', 'data-state': state, viewBox: `${corner} ${corner} ${CIRCLE} ${CIRCLE}` },
+    ring,
+    h('circle', { class: 'drawing-disc', ...middle, r: ring ? DISC_RADIUS : RING_RADIUS }),
+    h('path', { d: icon }),
+  )
+}
+
+export const actorContent = ({ name, status }: Box, look: ActorLook): ComponentChildren => [
+  circle(look),
+  el('span.drawing-name', name),
+  ' ',
+  status &&
+    h(
+      'span',
+      { class: 'drawing-message', 'data-state': look.state },
+      look.number !== undefined && [el('b', look.number), ' '],
+      status,
+    ),
+]

@@ -1,0 +1,116 @@
+/** Translates the recent steps and the waits of a cluster to the actors of a drawing, and to their arrows. */
+import type { Act, Actor, Subject, Wait } from '#engine/cluster/acts/act.ts'
+import { distinctBy } from '#engine/std/lists.ts'
+import type { Millis } from '#engine/std/time.ts'
+import type { ActorLook, Box, Link } from '../model.ts'
+import { CAST, type CastName, castNameOf } from './cast.ts'
+import type { ActStep } from './steps.ts'
+import { ACT_STRINGS } from './strings.ts'
+import { actText, type Wording, waitText } from './wording.ts'
+
+/** What the actors of a cluster are doing at one moment, as plain data. */
+export interface Activity {
+  readonly now: Millis
+  /** The latest steps, oldest first. */
+  readonly steps: readonly ActStep[]
+  /** The last step is being played. */
+  readonly isActing: boolean
+  /** The one that ends first comes first. */
+  readonly waits: readonly Wait[]
+  /** The programs that are stopped, and the nodes that have no power. */
+  readonly stopped: readonly string[]
+}
+
+/** An actor that a drawing has room for. */
+export interface ShownActor {
+  readonly name: CastName
+  /** The node of a kubelet. */
+  readonly node?: string | undefined
+  /** Replaces its usual name. */
+  readonly label?: string | undefined
+}
+
+export interface ActorContext extends Wording {
+  readonly activity: Activity
+  /** The ID of the box at which an actor points if it acts on this object. Undefined if there is none. */
+  readonly targetOf: (subject: Subject, actor: ShownActor) => string | undefined
+}
+
+export interface DrawnActor {
+  readonly box: Box
+  readonly links: readonly Link[]
+}
+
+export const actorId = ({ name, node = '' }: ShownActor): string => `actor ${name} ${node}`
+
+export const plays = ({ name, node }: ShownActor, actor: Actor): boolean =>
+  castNameOf(actor) === name && (node === undefined || node === actor.name)
+
+export const actorName = ({ language }: Wording, { name, label }: ShownActor): string =>
+  label ?? CAST[name].texts[language][0]
+
+/** What an actor says, and the objects at which it points. */
+interface Speech extends Omit<ActorLook, 'icon'> {
+  readonly text: string
+  readonly subjects: readonly Subject[]
+}
+
+/** Waits that end within this time of each other are shown as one. */
+const SAME_END: Millis = 1000
+
+function waitSpeech(context: ActorContext, shown: ShownActor): Speech | undefined {
+  const { waits, now } = context.activity
+  const own = waits.filter(({ actor }) => plays(shown, actor))
+  const [first] = own
+  if (!first) return undefined
+  const together = own.filter(
+    ({ reason, until }) => reason.type === first.reason.type && until - first.until < SAME_END,
+  )
+  return {
+    state: 'waiting',
+    text: waitText(context, together, now),
+    subjects: together.map(({ subject }) => subject),
+    timeLeft: (first.until - now) / (first.until - first.since),
+  }
+}
+
+/** An actor shows its present act, or else its wait, or else its last act, or else its job. */
+function speechOf(context: ActorContext, shown: ShownActor): Speech {
+  const { language, activity } = context
+  const member = CAST[shown.name]
+  if (activity.stopped.some((name) => name === shown.node || name === member.programs[0]))
+    return { state: 'stopped', text: ACT_STRINGS[language].stopped, subjects: [] }
+
+  const isOwn = ({ actor }: Act): boolean => plays(shown, actor)
+  const step = activity.steps.findLast(({ acts }) => acts.some(isOwn))
+  const wait = waitSpeech(context, shown)
+  if (!step) return wait ?? { state: 'idle', text: member.texts[language][1], subjects: [] }
+
+  const acts = step.acts.filter(isOwn)
+  const spoken = { text: actText(context, acts), number: step.number }
+  if (activity.isActing && step === activity.steps.at(-1))
+    return { ...spoken, state: 'acting', subjects: acts.map(({ subject }) => subject) }
+  return wait ?? { ...spoken, state: 'acted', subjects: [] }
+}
+
+/** More arrows from one actor would hide the boxes that they point at. */
+const MAX_ARROWS = 3
+
+export function drawnActor(context: ActorContext, shown: ShownActor): DrawnActor {
+  const { text, subjects, ...look } = speechOf(context, shown)
+  const id = actorId(shown)
+  const type = look.state === 'acting' ? 'act' : 'wait'
+  const targets = subjects.flatMap((subject) => context.targetOf(subject, shown) ?? [])
+  // A new act is a new link, so that its dot travels again.
+  const links = targets.map((to): Link => ({ id: `${id} ${look.number ?? type} → ${to}`, from: id, to, type }))
+  return {
+    box: {
+      id,
+      kind: shown.name,
+      name: actorName(context, shown),
+      status: text,
+      actor: { icon: CAST[shown.name].icon, ...look },
+    },
+    links: distinctBy(links, ({ to }) => to).slice(0, MAX_ARROWS),
+  }
+}

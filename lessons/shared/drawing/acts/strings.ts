@@ -1,0 +1,155 @@
+/**
+ * The messages of actors, in English and Chinese. Each continues the actor's name, as in "Scheduler chooses node-1 for web D". `what`
+ * names the objects of the act. `sizes.ts` has room for about 50 letters.
+ */
+import type { Action, PodCount, WaitReason } from '#engine/cluster/acts/act.ts'
+import type { DrawingLanguage } from '../descriptions.ts'
+
+type Narrowed<Union, Type> = Union extends { readonly type: infer Own } ? (Type extends Own ? Union : never) : never
+
+type ActTexts = { readonly [Type in Action['type']]: (what: string, action: Narrowed<Action, Type>) => string }
+
+type WaitTexts = {
+  readonly [Type in WaitReason['type']]: (what: string, left: string, reason: Narrowed<WaitReason, Type>) => string
+}
+
+const COUNTED = {
+  en: (count: PodCount | undefined): string => (count ? `had ${count.found}, wants ${count.wanted}: ` : ''),
+  'zh-cn': (count: PodCount | undefined): string => (count ? `原有 ${count.found} 个，应有 ${count.wanted} 个：` : ''),
+}
+
+/** By the reason of an exit. Any other reason is a crash. */
+const EXITS: Readonly<Record<string, Readonly<Record<DrawingLanguage, string>>>> = {
+  Completed: { en: 'has finished', 'zh-cn': '已运行完毕' },
+  OOMKilled: { en: 'ran out of memory', 'zh-cn': '内存耗尽' },
+}
+
+const PROBES = {
+  startup: { en: 'startup', 'zh-cn': '启动' },
+  liveness: { en: 'liveness', 'zh-cn': '存活' },
+  readiness: { en: 'readiness', 'zh-cn': '就绪' },
+}
+
+const EN = {
+  acts: {
+    create: (what, { count }) => `${COUNTED.en(count)}creates ${what}`,
+    delete: (what, { count }) => `${COUNTED.en(count)}deletes ${what}`,
+    evict: (what) => `evicts (deletes) ${what}`,
+    remove: (what) => `removes the record of ${what}`,
+    update: (what) => `changes ${what}`,
+    scale: (what, { from, to }) => `scales ${what} from ${from} to ${to}`,
+    adopt: (what) => `adopts ${what}`,
+    release: (what) => `stops owning ${what}`,
+    bind: (what, { node }) => `chooses ${node} for ${what}`,
+    'find-no-node': (what) => `finds no node that fits ${what}`,
+    'bind-volume': (what, { volume }) => `binds ${what} to ${volume}`,
+    'mark-ready': (what) => `marks ${what} as ready`,
+    'mark-not-ready': (what) => `marks ${what} as not ready`,
+    'mark-silent': (what) => `heard nothing from ${what}: marks it not ready`,
+    'list-endpoint': (what) => `adds ${what} to the Service's list`,
+    'unlist-endpoint': (what) => `takes ${what} off the Service's list`,
+    receive: (what) => `learns that ${what} should run here`,
+    start: (what) => `starts ${what}`,
+    restart: (what) => `restarts ${what}`,
+    'fail-to-start': (what) => `cannot start ${what}`,
+    'notice-exit': (what, { reason }) => `sees that ${what} ${EXITS[reason]?.en ?? 'has crashed'}`,
+    'probe-pass': (what, { probe }) => `probes ${what}: ${PROBES[probe].en} passes`,
+    'probe-fail': (what, { probe, failures, threshold }) =>
+      `probes ${what}: ${PROBES[probe].en} fails, ${failures} of ${threshold}`,
+    'pre-stop': (what) => `runs the preStop hook of ${what}`,
+    sigterm: (what) => `tells ${what} to stop (SIGTERM)`,
+    sigkill: (what) => `kills ${what} (SIGKILL)`,
+    route: (what) => `now sends requests to ${what}`,
+    unroute: (what) => `stops sending requests to ${what}`,
+  } satisfies ActTexts as ActTexts,
+  waits: {
+    heartbeat: (what, left) => `hears nothing from ${what}, gives up in ${left}`,
+    toleration: (what, left) => `waits for the node, evicts ${what} in ${left}`,
+    probe: (what, left, { probe, failures, threshold }) =>
+      failures > 0 && failures < threshold
+        ? `${what} failed ${PROBES[probe].en} ${failures} of ${threshold}, next in ${left}`
+        : `next ${PROBES[probe].en} probe of ${what} in ${left}`,
+    'restart-back-off': (what, left) => `backs off, restarts ${what} in ${left}`,
+    'pull-back-off': (what, left) => `backs off, pulls again for ${what} in ${left}`,
+    'pre-stop': (what, left) => `waits for preStop of ${what}, ${left} at most`,
+    'grace-period': (what, left) => `waits for ${what} to stop, kills it in ${left}`,
+    stabilization: (_what, left) => `wants fewer Pods, but waits for ${left}`,
+    'proxy-sync': (what, left) => `learns about ${what} only in ${left}`,
+  } satisfies WaitTexts as WaitTexts,
+  /** In place of a node's name, if the Pods of one step go to several. */
+  nodes: 'nodes',
+  pair: (first: string, second: string) => `${first} and ${second}`,
+  many: (count: number, kind: string) => `${count} ${kind}s`,
+  seconds: (seconds: number) => `${seconds} s`,
+  stopped: 'is not running',
+  after: (input: string) => `after “${input}”`,
+  beforeInput: 'since the start',
+  previous: 'Previous act',
+  next: 'Next act',
+  list: 'Who did what',
+}
+
+const ZH_CN: typeof EN = {
+  acts: {
+    create: (what, { count }) => `${COUNTED['zh-cn'](count)}创建 ${what}`,
+    delete: (what, { count }) => `${COUNTED['zh-cn'](count)}删除 ${what}`,
+    evict: (what) => `驱逐（删除）${what}`,
+    remove: (what) => `移除 ${what} 的记录`,
+    update: (what) => `修改 ${what}`,
+    scale: (what, { from, to }) => `把 ${what} 从 ${from} 调到 ${to}`,
+    adopt: (what) => `接管 ${what}`,
+    release: (what) => `不再管理 ${what}`,
+    bind: (what, { node }) => `为 ${what} 选择 ${node}`,
+    'find-no-node': (what) => `找不到适合 ${what} 的节点`,
+    'bind-volume': (what, { volume }) => `把 ${what} 绑定到 ${volume}`,
+    'mark-ready': (what) => `把 ${what} 标记为就绪`,
+    'mark-not-ready': (what) => `把 ${what} 标记为未就绪`,
+    'mark-silent': (what) => `一直没有 ${what} 的心跳：标记为未就绪`,
+    'list-endpoint': (what) => `把 ${what} 加入 Service 的列表`,
+    'unlist-endpoint': (what) => `把 ${what} 移出 Service 的列表`,
+    receive: (what) => `得知 ${what} 应在这里运行`,
+    start: (what) => `启动 ${what}`,
+    restart: (what) => `重启 ${what}`,
+    'fail-to-start': (what) => `无法启动 ${what}`,
+    'notice-exit': (what, { reason }) => `发现 ${what} ${EXITS[reason]?.['zh-cn'] ?? '已崩溃'}`,
+    'probe-pass': (what, { probe }) => `${what} 通过了${PROBES[probe]['zh-cn']}探测`,
+    'probe-fail': (what, { probe, failures, threshold }) =>
+      `${what} 的${PROBES[probe]['zh-cn']}探测失败（${failures}/${threshold}）`,
+    'pre-stop': (what) => `运行 ${what} 的 preStop 回调`,
+    sigterm: (what) => `通知 ${what} 停止（SIGTERM）`,
+    sigkill: (what) => `强行终止 ${what}（SIGKILL）`,
+    route: (what) => `开始把请求发给 ${what}`,
+    unroute: (what) => `不再把请求发给 ${what}`,
+  },
+  waits: {
+    heartbeat: (what, left) => `收不到 ${what} 的心跳，${left}后判定失联`,
+    toleration: (what, left) => `等待节点恢复，${left}后驱逐 ${what}`,
+    probe: (what, left, { probe, failures, threshold }) =>
+      failures > 0 && failures < threshold
+        ? `${what} ${PROBES[probe]['zh-cn']}探测失败 ${failures}/${threshold}，${left}后再试`
+        : `${left}后对 ${what} 做${PROBES[probe]['zh-cn']}探测`,
+    'restart-back-off': (what, left) => `退避中，${left}后重启 ${what}`,
+    'pull-back-off': (what, left) => `退避中，${left}后再为 ${what} 拉取镜像`,
+    'pre-stop': (what, left) => `等待 ${what} 的 preStop，最多 ${left}`,
+    'grace-period': (what, left) => `等待 ${what} 停止，${left}后强行终止`,
+    stabilization: (_what, left) => `想减少 Pod，但还要等 ${left}`,
+    'proxy-sync': (what, left) => `${left}后才得知 ${what} 的变化`,
+  },
+  nodes: '节点',
+  pair: (first, second) => `${first} 和 ${second}`,
+  many: (count, kind) => `${count} 个 ${kind}`,
+  seconds: (seconds) => `${seconds} 秒`,
+  stopped: '没有运行',
+  after: (input) => `自“${input}”起`,
+  beforeInput: '自开始起',
+  previous: '上一个动作',
+  next: '下一个动作',
+  list: '谁做了什么',
+}
+
+export const ACT_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
+
+/** What an actor can do or wait for. */
+export type ActivityType = Action['type'] | WaitReason['type']
+
+export const ACTIVITY_TYPES = Object.keys({ ...EN.acts, ...EN.waits }) as readonly ActivityType[]

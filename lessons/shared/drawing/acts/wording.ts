@@ -1,0 +1,65 @@
+/** Puts acts and waits into words. */
+import type { Act, Action, Subject, Wait, WaitReason } from '#engine/cluster/acts/act.ts'
+import { unique } from '#engine/std/lists.ts'
+import type { Millis } from '#engine/std/time.ts'
+import type { DrawingLanguage } from '../descriptions.ts'
+import { ACT_STRINGS } from './strings.ts'
+
+export interface Wording {
+  readonly language: DrawingLanguage
+  /** The name that the drawing gives to an object, such as `web A`. */
+  readonly nameOf: (subject: Subject) => string
+}
+
+/** Two names that are longer together are counted instead. */
+const MAX_LENGTH_OF_PAIR = 12
+
+/** `web A`, `web A and web B`, or `3 Pods`. */
+function subjectsText({ language, nameOf }: Wording, subjects: readonly Subject[]): string {
+  const { pair, many } = ACT_STRINGS[language]
+  const names = unique(subjects.map(nameOf)).toSorted()
+  if (names.length === 1) return names[0]!
+  const isShortPair = names.length === 2 && names.join('').length <= MAX_LENGTH_OF_PAIR
+  return isShortPair ? pair(names[0]!, names[1]!) : many(names.length, subjects[0]!.kind)
+}
+
+/** The first action stands for all, except that Pods may go to different nodes. */
+function commonAction({ language }: Wording, acts: readonly Act[]): Action {
+  const nodes = unique(acts.flatMap(({ action }) => (action.type === 'bind' ? action.node : [])))
+  return nodes.length > 1 ? { type: 'bind', node: ACT_STRINGS[language].nodes } : acts[0]!.action
+}
+
+/** The acts are those of one actor in one step. */
+export function actText(wording: Wording, acts: readonly Act[]): string {
+  const action = commonAction(wording, acts)
+  const text = ACT_STRINGS[wording.language].acts[action.type] as (what: string, action: Action) => string
+  const subjects = acts.map(({ subject }) => subject)
+  return text(subjectsText(wording, subjects), action)
+}
+
+const twoDigits = (number: number): string => String(number).padStart(2, '0')
+
+/** `1:05`, or with `precise` `0:00.012`. */
+export function stopwatchText(millis: Millis, precise = false): string {
+  const whole = `${Math.floor(millis / 60_000)}:${twoDigits(Math.floor(millis / 1000) % 60)}`
+  return precise ? `${whole}.${String(Math.floor(millis % 1000)).padStart(3, '0')}` : whole
+}
+
+/** Rounded up, so that a wait never shows that no time is left. Chinese sets a number apart from the word after it. */
+function timeLeftText(language: DrawingLanguage, millis: Millis): string {
+  const seconds = Math.ceil(millis / 1000)
+  if (seconds < 60) return ACT_STRINGS[language].seconds(seconds)
+  return stopwatchText(seconds * 1000) + (language === 'zh-cn' ? ' ' : '')
+}
+
+/** The waits are those of one actor, have one reason, and end together. */
+export function waitText(wording: Wording, waits: readonly Wait[], now: Millis): string {
+  const { reason, until } = waits[0]!
+  const text = ACT_STRINGS[wording.language].waits[reason.type] as (
+    what: string,
+    left: string,
+    reason: WaitReason,
+  ) => string
+  const subjects = waits.map(({ subject }) => subject)
+  return text(subjectsText(wording, subjects), timeLeftText(wording.language, until - now), reason)
+}
