@@ -63,10 +63,11 @@ export function drawingOf(figure: Figure, frame: Frame): Drawing | undefined {
   // The font may lack the signs in a client's label.
   const clients = figure.clients.map((client) => ({ ...client, label: undefined }))
   const rows = Math.max(2, figure.show.rows)
-  const show = { ...figure.show, rows, pods: [], nodes: [], objects: [], containers: 0, pending: false }
+  const show = { ...figure.show, rows, pods: [], nodes: [], objects: [], records: [], containers: 0, pending: false }
   const drawing = figureDrawing({
     figure: { ...figure, clients, show },
-    frame: { ...frame, nodes: frame.nodes.map((node) => ({ ...node, details: [] })) },
+    frame: { ...frame, activity: undefined, nodes: frame.nodes.map((node) => ({ ...node, details: [] })) },
+    language: 'en',
     strings: FIGURE_STRINGS.en,
     translate: (text) => textIn(text, 'en'),
   })

@@ -44,7 +44,8 @@ export function playClaim(figure: Figure, { steps }: Claim, idleTicks = 0): Play
   const problems: string[] = []
   const apply = (command: Command): void => {
     run = applyCommand(run, command)
-    frames.push(frameOf(run))
+    const frame = frameOf(run)
+    frames.push(...(frame.moments ?? []), frame)
   }
   const tickUntil = (isDone: () => boolean, goal: string): void => {
     for (let ticks = 0; ticks < MAX_TICKS && !isDone() && !isFinished(run); ticks++) apply({ type: 'tick' })

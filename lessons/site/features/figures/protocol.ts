@@ -2,11 +2,13 @@
  * The messages between the figures of a page and their worker. Each command gets exactly one reply. A frame has no
  * translated text, so both languages share it.
  */
+import type { PodCount } from '#engine/cluster/acts/act.ts'
 import type { Component } from '#engine/cluster/control-plane/state.ts'
 import type { ReplayRecording } from '#engine/cluster/history.ts'
 import type { Millis } from '#engine/std/time.ts'
+import type { Activity } from '#shared/drawing/acts/drawn-actors.ts'
+import type { PodState } from '#shared/drawing/pod-states.ts'
 import type { MemberView } from '../../ui/cluster/etcd-members.ts'
-import type { PodDisplayState } from '../../ui/cluster/scene.ts'
 import type { PictureOptions } from '../pictures/picture.ts'
 
 /** What the reader does. */
@@ -52,8 +54,7 @@ export interface FileContent {
 /** A line on a Pod or a node. */
 export type Detail = string | Meter | FileContent
 
-/** A Pod is `stopped` if its node has no power, whatever its status says. */
-export type PodState = PodDisplayState | 'stopped'
+export type { PodState }
 
 export interface FrameContainer {
   readonly name: string
@@ -107,7 +108,10 @@ export interface FramePod {
   readonly shortName: string
   /** Empty until it is scheduled. */
   readonly node: string
+  /** What is true on its node. */
   readonly state: PodState
+  /** What the API server says, which can be out of date. */
+  readonly recordedState: PodState
   /** The STATUS column of `kubectl get pods`. */
   readonly status: string
   /** A Job's Pod serves no requests, so it is called running instead of ready. */
@@ -124,6 +128,33 @@ export interface FramePod {
   /** Whether the Service's requests to it fail. By default, they do if its node is lost. */
   readonly isFailing?: boolean
   readonly isDimmed: boolean
+}
+
+/** The card of an object other than a Pod or a node. */
+export interface FrameRecord {
+  /** Its entry in `show.records`. */
+  readonly resource: string
+  readonly kind: string
+  readonly name: string
+  /** For a workload: how many Pods it should have, how many it has that are neither finished nor terminating, and how many are ready. */
+  readonly count?: PodCount & { readonly ready: number }
+  /** For a ReplicaSet: the image of its Pods. */
+  readonly version?: string
+  /** For an EndpointSlice: the names of its ready Pods. */
+  readonly readyPods?: readonly string[]
+  /** The index of its Pods' colour. */
+  readonly tone?: number | undefined
+}
+
+/** For each area of the board, the names of its Pods from left to right. Null is a place that a Pod has left. */
+export type PodPlaces = Readonly<Record<string, readonly (string | null)[]>>
+
+/** What the entries of `show.actors` are doing. */
+export interface FrameActivity extends Activity {
+  /** The time of the reader's last input, or of the start. */
+  readonly origin: Millis
+  /** The short names of all Pods so far, by their real ones. A step can mention a Pod that is gone. */
+  readonly podNames: Readonly<Record<string, string>>
 }
 
 export interface FrameNode {
@@ -230,10 +261,17 @@ export interface FramePicture {
 }
 
 export interface Frame {
+  /** The frames between the previous one and this one. Each shows one step of the actors, or the input that set them off. */
+  readonly moments?: readonly Frame[] | undefined
+  /** No time has passed since the reader's input, so the page drops the frames that it has not shown yet. */
+  readonly followsInput: boolean
+  readonly activity?: FrameActivity | undefined
   readonly picture?: FramePicture | undefined
   readonly nodes: readonly FrameNode[]
   /** Oldest first. */
   readonly pods: readonly FramePod[]
+  readonly places: PodPlaces
+  readonly records: readonly FrameRecord[]
   /** One list for each entry of `show.objects`. */
   readonly objects?: readonly (readonly FrameObject[])[]
   /** With `show.selector`, that of the Service. */

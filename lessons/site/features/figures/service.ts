@@ -43,7 +43,8 @@ export const apply = (id: number, command: Command | CatchUp): Promise<Frame> =>
     let run = runOf(id)
     if (command.type !== 'catch-up') return applyCommand(run, command)
     for (let tick = 0; tick < command.ticks; tick++) run = applyCommand(run, { type: 'tick' })
-    return run
+    // The page has already played them.
+    return { ...run, moments: [] }
   })
 
 export const record = (id: number): ReplayRecording => sharedFrom(runOf(id).history)

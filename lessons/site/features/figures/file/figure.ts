@@ -12,6 +12,7 @@ export type Button = FigureFile['buttons'][number]
 export type Counter = FigureFile['counters'][number]
 export type Reading = FigureFile['readings'][string]
 export type Conditions = FigureFile['narration'][number]['when']
+export type RecordResource = FigureFile['show']['records'][number][number]
 export type Claim = FigureFile['claims'][number]
 
 export interface Option {
@@ -47,6 +48,12 @@ export const optionIndex = (options: readonly Option[], name: string | number): 
 
 /** A picture replaces the board, unless it asks for both. */
 export const showsBoard = ({ show }: Figure): boolean => show.board && (show.picture?.board ?? true)
+
+export const showsRecordsOf = ({ show }: Figure, resource: string): boolean =>
+  show.records.some((row) => row.some((shown) => shown === resource))
+
+/** The records of Pods and nodes stand apart from the Pods and nodes themselves. */
+export const isDivided = (figure: Figure): boolean => showsRecordsOf(figure, 'pods') || showsRecordsOf(figure, 'nodes')
 
 export const showsTimeline = ({ show, clients, duration }: Figure): boolean =>
   show.timeline && Boolean(duration) && clients.length + show.lanes + show.chart.length > 0

@@ -154,6 +154,7 @@ export const usedMeasures = ({
     place: `show.chart[${index}]`,
     names: typeof line === 'string' ? [measure, line] : [measure],
   })),
+  ...show.actors.map(({ when }, index) => ({ place: `show.actors[${index}].when`, names: namesIn(when) })),
   ...show.objects.map(({ badIf }, index) => ({ place: `show.objects[${index}].badIf`, names: badIf.flatMap(namesIn) })),
   ...show.steps.map(({ when, only }, index) => ({
     place: `show.steps[${index}]`,

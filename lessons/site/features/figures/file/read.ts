@@ -190,6 +190,12 @@ function figureProblems(figure: Figure): readonly string[] {
   const needsNodes = show.members || show.nodeNotes || show.components.length > 0 || show.nodes.length > 0
   if (show.groups.length > 0 && needsNodes)
     problems.push('show.groups: the groups replace the nodes. Remove "components", "members", "nodes" and "nodeNotes".')
+  if (show.actors.length + show.records.length > 0 && !showsBoard(figure))
+    problems.push('show: "actors" and "records" are drawn on the board. Remove them, or show the board.')
+  if (show.groups.length > 0 && show.actors.some(({ name }) => name === 'kubelet'))
+    problems.push('show.actors: a kubelet is drawn on its node, and the groups replace the nodes. Remove one of them.')
+  if (show.nodeLabel !== undefined && (cluster.preset || (cluster.nodes ?? 1) !== 1))
+    problems.push('show.nodeLabel: the cluster has several nodes, which need their names. Remove it.')
   if (show.colorBy === 'cpu' || show.colorBy === 'memory')
     problems.push('show.colorBy: a meter cannot decide the colour. Use a line of text, such as version.')
   if (!duration && (show.lanes > 0 || show.chart.length > 0 || show.results))

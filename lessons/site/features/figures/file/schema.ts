@@ -10,6 +10,7 @@ import { ADD_ON_NAMES } from '#engine/cluster/presets/add-ons.ts'
 import { hours } from '#engine/std/time.ts'
 import { FIGURE_PICTURE_NAMES, PICTURE_OPTION_NAMES } from '../../pictures/names.ts'
 import type { PictureOptions } from '../../pictures/picture.ts'
+import { shownActors, shownRecords } from './actors-schema.ts'
 import { conditions, identifier, labels, reading, scalar, text } from './common-schema.ts'
 import { pipelineSchema, storeSchema } from './pipeline-and-store-schema.ts'
 import { loopSchema, sequenceSchema } from './sequence-and-loop-schema.ts'
@@ -303,14 +304,15 @@ const shownStep = z.strictObject({
  * A figure is easiest to follow if it has one drawing, which answers the question in the text:
  * - Where do the Pods run, and which get requests? The board, which is the default.
  * - How long does it take, or how does a number change? The timeline: `board: false`, and `lanes` or `chart`.
- * - How does a mechanism work? A `picture`.
+ * - Who does what, and why? The board with `actors`, and the `records` that they read and write.
+ * - How does another mechanism work? A `picture`.
  * - How far has a program come? Its stages: `board: false`, and `steps`.
  * - Which entries does each member of etcd have? `board: false`, and `members: logs`.
  */
 const show = z.strictObject({
   picture: picture.optional(),
   /**
-   * The board draws the nodes, and on them the Pods of the namespace `default`. An amber Pod is starting or not ready,
+   * The board draws the nodes, and on them the Pods of the namespace `default`. A Pod that is not ready is not filled,
    * a red one is failing, and a dashed grey one is terminating. A Service is a hexagon, and storage is a cylinder. The
    * line from a Service to a Pod is red if the latest request on it failed.
    *
@@ -323,6 +325,11 @@ const show = z.strictObject({
    * drawing must remain.
    */
   timeline: z.boolean().default(true),
+  /** The parts of Kubernetes that the board shows at work, below a clock. Each of their acts is played for a moment. */
+  actors: shownActors.default([]),
+  records: shownRecords.default([]),
+  /** Replaces the name of the only node, for a reader who has not met nodes yet. */
+  nodeLabel: text.optional(),
   /** A label selector. Pods that do not match it are not drawn. */
   only: z.string().default(''),
   pods: z.array(podDetail).max(3).default([]),

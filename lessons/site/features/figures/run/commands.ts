@@ -7,14 +7,12 @@ import { isWaiting } from '../file/conditions.ts'
 import { type Button, type Figure, leadOf, type Setting } from '../file/figure.ts'
 import { chosenObjects, manifestText, referenceTo } from '../file/manifest.ts'
 import { type Choices, type Command, TICK_MILLIS } from '../protocol.ts'
+import { withSteps } from './activity.ts'
 import { advanceCluster, applyCommandOf, startCluster } from './cluster.ts'
-import { toneKeysWith } from './details.ts'
 import { changeRate } from './load.ts'
 import { measuresOf, speedOf } from './measures.ts'
 import { untilElection } from './members.ts'
-import { shownPods } from './objects.ts'
 import { withPicture } from './picture.ts'
-import { seenPodsOf } from './pod-names.ts'
 import { sendRequests } from './requests.ts'
 import { abandonedWith, isExperiment, withResult } from './results.ts'
 import { type FigureRun, isFinished } from './state.ts'
@@ -24,10 +22,9 @@ import { extendTimeline, newTimeline } from './timeline.ts'
 import { countTick, newTotals } from './totals.ts'
 
 /** Moves on to a later state of the cluster, where each client sends a request. */
-function observe(run: FigureRun, history: History): FigureRun {
+function observe(run: FigureRun, history: History, followsInput = false): FigureRun {
   const since = run.history.world.now
-  const tones = toneKeysWith(run, shownPods(run.figure, history.world))
-  const sent = sendRequests({ ...run, history, tones, seenPods: seenPodsOf({ ...run, history }) })
+  const sent = sendRequests(withSteps(run, history, followsInput))
   const counted = { ...sent, totals: countTick(sent, history.world.now - since) }
   return { ...counted, timeline: extendTimeline(counted, since) }
 }
@@ -59,7 +56,11 @@ function newRun(figure: Figure, choices: Choices): FigureRun {
     latency: 0,
     totals,
     tones: [],
-    seenPods: [],
+    podNames: new Map(),
+    places: {},
+    steps: [],
+    ticksSinceStep: 0,
+    moments: [],
     timeline: newTimeline(figure, world.now),
     results: [],
     abandoned: [],
@@ -70,7 +71,7 @@ function newRun(figure: Figure, choices: Choices): FigureRun {
   const lead = Math.max(leadOf(figure), ...figure.clients.map(({ takes }) => takes))
   let run = advance(started, hasLongRequests ? 0 : lead)
   while (run.history.world.now < world.now + lead) run = advance(run, tickLength(run))
-  return withPicture({ ...run, totals, requests: [], lastInputAt: run.history.world.now })
+  return withPicture({ ...run, totals, requests: [], steps: [], moments: [], lastInputAt: run.history.world.now })
 }
 
 const startsOf = memoize((_figure: Figure) => new Map<string, FigureRun>())
@@ -99,6 +100,7 @@ function beginInput(run: FigureRun, name: string): FigureRun {
     lastInput: name,
     lastInputAt: world.now,
     ticksSinceInput: 0,
+    steps: [],
     totals: newTotals(figure, world),
     timeline: {
       ...timeline,
@@ -112,7 +114,7 @@ function beginInput(run: FigureRun, name: string): FigureRun {
 /** The frame after an input already shows what the controllers made of it, unless the figure runs in slow motion. */
 function afterReaction(run: FigureRun, history: History): FigureRun {
   const reaction = Math.round(TICK_MILLIS * Math.min(1, run.figure.speed))
-  return withPicture(observe(run, advanceHistory(history, history.world.now + reaction)))
+  return withPicture(observe(run, advanceHistory(history, history.world.now + reaction), true))
 }
 
 const buttonNamed = ({ buttons }: Figure, name: string | undefined): Button | undefined =>
@@ -120,7 +122,7 @@ const buttonNamed = ({ buttons }: Figure, name: string | undefined): Button | un
 
 function press(run: FigureRun, button: Button, clickedPod?: string): FigureRun {
   // The page disables the button, but a click can be queued before the frame that does so.
-  if (button.waitFor && isWaiting(button, measuresOf(run))) return run
+  if (button.waitFor && isWaiting(button, measuresOf(run))) return { ...run, moments: [] }
   const undo = run.pressed.includes(button.name) ? button.undo : undefined
   const others = run.pressed.filter((name) => name !== button.name)
   const { world } = run.history
@@ -172,7 +174,11 @@ function advanceClock(run: FigureRun): FigureRun {
 }
 
 function advanceOneTick(run: FigureRun): FigureRun {
-  const next = { ...advanceClock(run), ticksSinceInput: run.ticksSinceInput + 1 }
+  const next = advanceClock({
+    ...run,
+    ticksSinceInput: run.ticksSinceInput + 1,
+    ticksSinceStep: run.ticksSinceStep + 1,
+  })
   return run.figure.show.picture?.live ? withPicture(next) : next
 }
 
@@ -189,7 +195,7 @@ function continueAbandoned(run: FigureRun): FigureRun {
 }
 
 function tick(run: FigureRun): FigureRun {
-  if (isFinished(run)) return { ...run, requests: [] }
+  if (isFinished(run)) return { ...run, requests: [], moments: [] }
   const next = advanceOneTick(continueAbandoned(run))
   return isFinished(next) && isExperiment(next) ? { ...next, results: withResult(next.results, next) } : next
 }

@@ -4,18 +4,20 @@ import { keyOf } from '#engine/api/object.ts'
 import type { Pod } from '#engine/api/types.generated.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
-import type { Figure } from '../file/figure.ts'
-import type { Frame, FrameNode, FramePod } from '../protocol.ts'
+import { type Figure, showsRecordsOf } from '../file/figure.ts'
+import type { Frame, FrameNode, FramePod, PodState } from '../protocol.ts'
+import { frameActivity } from './activity.ts'
 import { frameComponents } from './components.ts'
 import { frameContainers } from './containers.ts'
 import { namedTones, nodeDetail, podDetail, toneOf } from './details.ts'
+import { recordOf, unreportedCrashOf } from './kubelet-details.ts'
 import { measuresOf, narrationIndex, shownCommand, speedOf } from './measures.ts'
 import { frameMembers } from './members.ts'
 import {
   faultOf,
+  groupOf,
   jobNameOf,
   podStateOf,
-  podsMatching,
   readyEndpoints,
   selectorText,
   shownNodes,
@@ -23,13 +25,26 @@ import {
 } from './objects.ts'
 import { framePicture } from './picture.ts'
 import { podNameIn } from './pod-names.ts'
+import { frameRecords } from './records.ts'
 import { frameObjects, frameVolume } from './related-objects.ts'
 import { type FigureRun, isFinished } from './state.ts'
 
-/** The part of a Pod's card that depends only on the cluster. */
-function podCardOf(world: World, pod: Pod): Pick<FramePod, 'name' | 'node' | 'state' | 'status'> {
-  const { name, node, status } = podView(pod)
-  return { name, node, state: podStateOf(world, pod), status }
+type PodStates = Pick<FramePod, 'name' | 'node' | 'state' | 'recordedState' | 'status'>
+
+/** The state on the node, which can be ahead of the record or behind it. */
+function stateOnNode(figure: Figure, world: World, pod: Pod): PodState {
+  // On a node without power, only the record can be terminating.
+  if (showsRecordsOf(figure, 'pods') && faultOf(world, pod.spec.nodeName ?? '') === 'off') return 'stopped'
+  const state = podStateOf(world, pod)
+  return state === 'starting' && !recordOf(world, pod) ? 'waiting' : state
+}
+
+/** A crash shows at once, although the record is still Ready. */
+function podStatesOf(figure: Figure, world: World, pod: Pod): PodStates {
+  const { name, node, status, health } = podView(pod)
+  const state = stateOnNode(figure, world, pod)
+  const crash = state === 'ready' ? unreportedCrashOf(world, pod) : undefined
+  return { name, node, state: crash ? 'failing' : state, recordedState: health, status: crash ?? status }
 }
 
 function framePods(run: FigureRun, output: string): readonly FramePod[] {
@@ -38,12 +53,10 @@ function framePods(run: FigureRun, output: string): readonly FramePod[] {
   const endpoints = readyEndpoints(figure, world)
   const printedWords = output.split(/[\s/]+/)
   return shownPods(figure, world).map((pod) => ({
-    ...podCardOf(world, pod),
+    ...podStatesOf(figure, world, pod),
     shortName: podNameIn(run, pod),
     isOfJob: jobNameOf(pod) !== undefined,
-    ...(figure.show.groups.length > 0 && {
-      group: figure.show.groups.findIndex(({ pods }) => podsMatching([pod], pods).length > 0),
-    }),
+    ...(figure.show.groups.length > 0 && { group: groupOf(figure, pod) }),
     tone: toneOf(run, pod),
     details: figure.show.pods.map((detail) => podDetail(run, pod, detail)),
     containers: figure.show.containers > 0 ? frameContainers(world, pod) : [],
@@ -67,9 +80,14 @@ export function frameOf(run: FigureRun): Frame {
   const { figure, history, clients, requests, timeline, results, choices, pressed, manifest } = run
   const { command, output } = shownCommand(run)
   return {
+    moments: run.moments.length > 0 ? run.moments.map(frameOf) : undefined,
+    followsInput: run.ticksSinceInput === 0,
+    activity: frameActivity(run),
     picture: framePicture(run),
     nodes: frameNodes(figure, history.world),
     pods: figure.show.members ? [] : framePods(run, output),
+    places: run.places,
+    records: frameRecords(run),
     objects: frameObjects(figure, history.world),
     selector: figure.show.selector ? selectorText(figure, history.world) : undefined,
     members: figure.show.members ? frameMembers(history.world) : [],

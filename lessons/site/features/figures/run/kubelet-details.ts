@@ -12,6 +12,13 @@ export function recordOf(world: World, pod: Pod): PodRecord | undefined {
   return machine && recordIn(machine, uidOnMachine(pod))
 }
 
+/** The reason for which a container has just failed, such as `Error`, if none of that name runs again. */
+export function unreportedCrashOf(world: World, pod: Pod): string | undefined {
+  const containers = recordOf(world, pod)?.runtime.containers ?? []
+  const latest = pod.spec.containers.map(({ name }) => containers.find((container) => container.name === name))
+  return latest.find((container) => container?.state === 'exited' && container.exitCode !== 0)?.reason
+}
+
 /** The first container's probe that fails, as `liveness ✗ 2/3`, or else one that passes, as `readiness ✓`. */
 export function probeText(world: World, pod: Pod): string {
   const container = pod.spec.containers[0]!

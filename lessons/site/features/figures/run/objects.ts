@@ -54,6 +54,10 @@ export function shownPods({ show, clients }: Figure, world: World): readonly Pod
     .toSorted(comparePods)
 }
 
+/** The index of its entry in `show.groups`, or -1. */
+export const groupOf = ({ show }: Figure, pod: Pod): number =>
+  show.groups.findIndex(({ pods }) => podsMatching([pod], pods).length > 0)
+
 export const isTerminating = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
 
 export function faultOf(world: World, node: string): FrameNode['fault'] {

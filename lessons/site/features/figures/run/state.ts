@@ -3,12 +3,14 @@ import type { History } from '#engine/cluster/history.ts'
 import type { Reached } from '#engine/cluster/network.ts'
 import type { World } from '#engine/cluster/world.ts'
 import type { Millis } from '#engine/std/time.ts'
+import type { ActStep } from '#shared/drawing/acts/steps.ts'
 import type { Figure } from '../file/figure.ts'
 import {
   type Choices,
   type FrameClient,
   type FramePicture,
   type FrameRequest,
+  type PodPlaces,
   type RunResult,
   TICK_MILLIS,
   type Timeline,
@@ -69,8 +71,15 @@ export interface FigureRun {
   readonly totals: Totals
   /** In the order of their first appearance. */
   readonly tones: readonly ToneKey[]
-  /** The names of all Pods so far, in the same order. */
-  readonly seenPods: readonly string[]
+  /** The short names of all Pods so far, by their real ones. */
+  readonly podNames: ReadonlyMap<string, string>
+  readonly places: PodPlaces
+  /** The latest steps of the actors since the last input, oldest first. */
+  readonly steps: readonly ActStep[]
+  /** Zero in the tick of a step. */
+  readonly ticksSinceStep: number
+  /** The states between the previous run and this one that the reader is shown. */
+  readonly moments: readonly FigureRun[]
   readonly timeline: Timeline
   readonly results: readonly RunResult[]
   /** Runs that the reader left before their end, and that have no result yet. */

@@ -1,6 +1,8 @@
 /** Lays out one frame of a figure. It has no connection to the worker. */
 import type { JSX, Ref } from 'preact'
 import { useState } from 'preact/hooks'
+import { ActClock } from '#shared/drawing/acts/act-clock.ts'
+import { ActList } from '#shared/drawing/acts/act-list.ts'
 import { ClusterDrawing } from '#shared/drawing/drawing.ts'
 import type { Language } from '../../../platform/language.ts'
 import type { PictureView } from '../../pictures/picture.ts'
@@ -9,6 +11,7 @@ import { Controls } from './Controls.tsx'
 import { Counters, Results } from './Counters.tsx'
 import { Code, Narration } from './Explanation.tsx'
 import { FigurePicture } from './FigurePicture.tsx'
+import { castOf } from './figure-actors.ts'
 import { figureDrawing } from './figure-drawing.ts'
 import { IconButton } from './IconButton.tsx'
 import { MemberLogs } from './MemberLogs.tsx'
@@ -18,11 +21,10 @@ import { FIGURE_STRINGS } from './strings.ts'
 import { TextTwin } from './TextTwin.tsx'
 import { TimelineChart } from './TimelineChart.tsx'
 import type { Player } from './use-player.ts'
-import type { ViewProps } from './wording.ts'
+import { inputText, type ViewProps } from './wording.ts'
 
 interface PartProps extends ViewProps {
   readonly player: Player
-  readonly language: Language
   readonly pictureView: PictureView<unknown> | undefined
 }
 
@@ -46,6 +48,22 @@ function StatusBar({ figure, frame, strings, translate, perform, player }: PartP
       />
       <IconButton name="reset" strings={strings} onClick={() => perform({ type: 'reset' })} />
     </div>
+  )
+}
+
+function Clock(props: PartProps): JSX.Element | null {
+  const { frame, language, player } = props
+  if (!frame.activity) return null
+  const name = String(frame.measures.after)
+  return (
+    <ActClock
+      language={language}
+      activity={frame.activity}
+      origin={frame.activity.origin}
+      input={name === 'start' ? undefined : inputText(props, { name, choices: frame.choices })}
+      onPrevious={player.toPreviousAct}
+      onNext={player.toNextAct}
+    />
   )
 }
 
@@ -110,6 +128,7 @@ export function FigureView({ figure, language, player, pictureView, element = nu
     pictureView,
     translate: (text) => textIn(text, language),
   }
+  const cast = castOf(props)
   return (
     <fieldset
       class="live not-content"
@@ -128,6 +147,7 @@ export function FigureView({ figure, language, player, pictureView, element = nu
       )}
       <div class="live-body">
         <div class="live-scene">
+          <Clock {...props} />
           {figure.show.steps.length > 0 && <Steps {...props} />}
           {showsBoard(figure) && <Board {...props} />}
           {frame.picture && (
@@ -145,6 +165,7 @@ export function FigureView({ figure, language, player, pictureView, element = nu
           <Counters {...props} />
           <Controls {...props} />
           <Code {...props} />
+          {cast && <ActList {...cast} />}
           <Results {...props} />
         </div>
       </div>

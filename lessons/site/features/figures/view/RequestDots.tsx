@@ -3,7 +3,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import type { Layout } from '#shared/drawing/layout.ts'
 import { prefersReducedMotion } from '../../../platform/preferences.ts'
-import { SERVICE_ID } from './figure-drawing.ts'
+import { SERVICE_ID } from '../board-ids.ts'
 import { type Dot, dotsFor, drawDots, isVisibleAt, type Surface } from './request-dots.ts'
 import type { ViewProps } from './wording.ts'
 

@@ -1,16 +1,17 @@
 /** The boxes of a figure's drawing: Pods, other objects, etcd members and components of the control plane. */
 import type { Box, Line, Part, Tone } from '#shared/drawing/model.ts'
+import { POD_TONES } from '#shared/drawing/pod-states.ts'
 import type { MemberRole } from '../../../ui/cluster/etcd-members.ts'
 import { unmetConditions } from '../file/conditions.ts'
 import type {
   ComponentState,
   Detail,
   FileContent,
+  Frame,
   FrameComponent,
   FrameMember,
   FrameObject,
   FramePod,
-  PodState,
 } from '../protocol.ts'
 import type { FigureStrings } from './strings.ts'
 import {
@@ -22,17 +23,6 @@ import {
   objectStateText,
   podStateText,
 } from './wording.ts'
-
-const POD_TONES: Readonly<Record<PodState, Tone>> = {
-  ready: 'normal',
-  waiting: 'idle',
-  starting: 'warning',
-  unready: 'warning',
-  failing: 'bad',
-  leaving: 'gone',
-  done: 'idle',
-  stopped: 'gone',
-}
 
 const contentLine = (strings: FigureStrings, file: FileContent): Line => ({
   text: contentText(strings, file),
@@ -79,6 +69,10 @@ function partsOf({ figure, strings }: FrameProps, { containers, volume }: FrameP
   ]
 }
 
+/** The Pods of an area in their places. An undefined entry is a free place. */
+export const podsIn = ({ places, pods }: Frame, area: string): readonly (FramePod | undefined)[] =>
+  (places[area] ?? []).map((name) => pods.find((pod) => pod.name === name))
+
 /** A click on a Pod is a shortcut for the button with `onPods`. */
 export function podBox(props: FrameProps, pod: FramePod): Box {
   const { figure, strings, translate } = props
@@ -87,6 +81,8 @@ export function podBox(props: FrameProps, pod: FramePod): Box {
   return {
     id: pod.name,
     kind: 'Pod',
+    // Until a kubelet has learnt of it, a Pod is only a record.
+    isRecord: pod.state === 'waiting',
     name: hasContainers ? `Pod ${pod.shortName}` : pod.shortName,
     fullName: pod.name,
     status: hasContainers ? pod.status : podStateText(strings, pod),
@@ -109,7 +105,7 @@ export function objectBox(props: FrameProps, entry: number, object: FrameObject 
   const shown = figure.show.objects[entry]!
   const isBad = shown.badIf.some((conditions) => unmetConditions(frame.measures, conditions).length === 0)
   const label = translate(shown.label)
-  const box = { id: objectId(entry, object?.name), kind: isClaim(shown) ? 'PersistentVolumeClaim' : shown.resource }
+  const box = { id: objectId(entry, object?.name), kind: isClaim(shown) ? 'Disk' : shown.resource }
   if (!object)
     return { ...box, name: label, status: translate(shown.missing ?? strings.none), tone: isBad ? 'bad' : 'gone' }
   const { name, content, state } = object

@@ -1,13 +1,13 @@
 /** Translates a figure's frame to the shared drawing. Its height depends only on the figure's file, so the page never shifts. */
-import type { Area, Box, Drawing, Grid, Link } from '#shared/drawing/model.ts'
-import { serviceNameOf } from '../file/figure.ts'
+import { CAST } from '#shared/drawing/acts/cast.ts'
+import type { Area, Box, Drawing, Grid, Link, Rows } from '#shared/drawing/model.ts'
+import { clientId, groupAreaId, nodeAreaId, SERVICE_ID } from '../board-ids.ts'
+import { isDivided, serviceNameOf, showsRecordsOf } from '../file/figure.ts'
 import type { FrameNode } from '../protocol.ts'
-import { componentBox, detailLines, isClaim, memberBox, objectBox, objectId, podBox } from './boxes.ts'
+import { componentBox, detailLines, isClaim, memberBox, objectBox, objectId, podBox, podsIn } from './boxes.ts'
+import { type FigureActor, figureActors } from './figure-actors.ts'
+import { recordRow } from './record-cards.ts'
 import { clientName, type FrameProps, nodeStateText, noteOn, serviceExists, serviceStateText } from './wording.ts'
-
-/** Pods, components and etcd members have their names as IDs. All other IDs have a space, which no name has. */
-export const SERVICE_ID = 'the Service'
-export const clientId = (index: number): string => `client ${index}`
 
 const BOXES_PER_ROW = 4
 const WIDTHS = { plain: 140, withDetails: 190, withSentence: 280 }
@@ -41,7 +41,9 @@ function clientRow(props: FrameProps): readonly Area[] {
 function serviceRow(props: FrameProps): readonly Box[] {
   const name = serviceNameOf(props.figure)
   if (name === undefined) return []
-  const box = { id: SERVICE_ID, kind: 'Service', name: `Service ${name}`, status: serviceStateText(props) }
+  const caller = props.figure.clients.findIndex(({ service, show }) => service && show === 'address')
+  const lines = caller < 0 ? [] : [{ text: props.frame.clients[caller]!.address }]
+  const box = { id: SERVICE_ID, kind: 'Service', name: `Service ${name}`, status: serviceStateText(props), lines }
   if (!serviceExists(props)) return [{ ...box, tone: 'gone' }]
   return [{ ...box, tone: props.frame.measures.endpoints === 0 ? 'bad' : 'normal' }]
 }
@@ -58,28 +60,39 @@ function gridOf({ figure: { show }, frame }: FrameProps): Grid {
   }
 }
 
-function boxesOn(props: FrameProps, node: string): readonly Box[] {
-  const { components, pods, members } = props.frame
+/** A Pod that is only a record is not drawn a second time. */
+function podBoxesIn(props: FrameProps, area: string): Area['boxes'] {
+  const boxes = podsIn(props.frame, area).map((pod) => pod && podBox(props, pod))
+  return showsRecordsOf(props.figure, 'pods') ? boxes.map((box) => (box?.isRecord ? undefined : box)) : boxes
+}
+
+function boxesOn(props: FrameProps, node: string): Area['boxes'] {
+  const { components, members } = props.frame
   return [
     ...components.filter((one) => one.node === node).map((one) => componentBox(props, one)),
-    ...pods.filter((one) => one.node === node).map((one) => podBox(props, one)),
+    ...(props.figure.show.members ? [] : podBoxesIn(props, nodeAreaId(node))),
     ...members.filter(({ name }) => name === node).map((one) => memberBox(props, one)),
   ]
 }
 
 const isLost = ({ fault, isReady }: FrameNode): boolean => fault !== undefined || !isReady
 
-function nodeArea(props: FrameProps, node: FrameNode): Area {
-  const { figure, strings } = props
+/** Where the node has a card, its area leaves out what only the record says. */
+function nodeStatus({ figure, strings }: FrameProps, node: FrameNode): Pick<Area, 'status' | 'tone'> {
+  const shown = showsRecordsOf(figure, 'nodes') ? { ...node, isReady: true } : node
+  if (!isLost(shown) && !shown.isCordoned) return {}
+  return { status: nodeStateText(strings, shown), tone: isLost(shown) ? 'bad' : 'changed' }
+}
+
+function nodeArea(props: FrameProps, node: FrameNode, actors: readonly FigureActor[]): Area {
+  const { figure, strings, translate } = props
   const notes = figure.show.nodeNotes ? [noteOn(props, node)] : []
   return {
-    id: `node ${node.name}`,
+    id: nodeAreaId(node.name),
     kind: 'Node',
-    name: node.name,
-    ...((isLost(node) || node.isCordoned) && {
-      status: nodeStateText(strings, node),
-      tone: isLost(node) ? 'bad' : 'changed',
-    }),
+    name: translate(figure.show.nodeLabel ?? node.name),
+    ...nodeStatus(props, node),
+    resident: actors.find((actor) => actor.node === node.name)?.box,
     lines: [
       ...detailLines(strings, figure.show.nodes, node.details),
       ...notes.map(({ text, bad }) => ({ text, tone: bad ? ('bad' as const) : undefined })),
@@ -90,15 +103,14 @@ function nodeArea(props: FrameProps, node: FrameNode): Area {
 }
 
 /** The entries of `show.groups`, or else the nodes. */
-function areaRow(props: FrameProps): readonly Area[] {
+function areaRow(props: FrameProps, actors: readonly FigureActor[]): readonly Area[] {
   const { figure, frame, translate } = props
-  if (figure.show.groups.length === 0) return frame.nodes.map((node) => nodeArea(props, node))
-  const pods = frame.pods.filter(({ node }) => node !== '' || !figure.show.pending)
+  if (figure.show.groups.length === 0) return frame.nodes.map((node) => nodeArea(props, node, actors))
   return figure.show.groups.map(({ label }, index) => ({
-    id: `group ${index}`,
+    id: groupAreaId(index),
     kind: 'Area',
     name: translate(label),
-    boxes: pods.filter(({ group }) => group === index).map((pod) => podBox(props, pod)),
+    boxes: podBoxesIn(props, groupAreaId(index)),
     grid: gridOf(props),
   }))
 }
@@ -164,10 +176,51 @@ function linksOf(props: FrameProps): readonly Link[] {
   return [...clientLinks(props), ...toEndpoints, ...betweenMembers, ...mounts]
 }
 
-export function figureDrawing(props: FrameProps): Drawing {
-  const pending = props.figure.show.pending ? [pendingArea(props)] : []
-  return {
-    rows: [clientRow(props), serviceRow(props), areaRow(props), pending, objectRow(props)],
-    links: linksOf(props),
+const boxesOf = (actors: readonly FigureActor[]): readonly Box[] => actors.map(({ box }) => box)
+
+/** kube-proxy stands at the Service, and so does the controller of its endpoints unless those have a card. */
+const standsAtService = ({ figure }: FrameProps, { name }: FigureActor): boolean =>
+  name === 'kube-proxy' || (name === 'endpointslice-controller' && !showsRecordsOf(figure, 'endpointslices'))
+
+/** Actors need height, so the only client of a Service then stands beside it, and not above it. */
+function entranceRows(props: FrameProps, actors: readonly FigureActor[]): Rows {
+  const clients = clientRow(props)
+  const [service] = serviceRow(props)
+  const atService = boxesOf(actors.filter((actor) => standsAtService(props, actor)))
+  const callers = props.figure.clients.filter((client) => client.service)
+  if (!service || actors.length === 0 || callers.length > 1) return [clients, [...serviceRow(props), ...atService]]
+  const boxes = clients[0]!.boxes.filter((box) => box !== undefined)
+  const caller = boxes[props.figure.clients.indexOf(callers[0]!)]!
+  const others = boxes.filter((box) => box !== caller)
+  return [
+    atService.map((box) => ({ ...box, at: 0.72 })),
+    [{ ...caller, at: 0 }, { ...service, at: 0.5 }, ...others.map((box) => ({ ...box, at: 1 }))],
+  ]
+}
+
+/** Each controller stands beside the records that it looks after, and the scheduler beside the Pods without a node. */
+function controlPlaneRows(props: FrameProps, actors: readonly FigureActor[]): Rows {
+  const { records, pending } = props.figure.show
+  const rowOfActor = ({ name }: FigureActor): number => {
+    if (name === 'scheduler' && pending) return records.length
+    const resource = CAST[name].resources?.find((own) => showsRecordsOf(props.figure, own))
+    return records.findIndex((row) => row.some((shown) => shown === resource))
   }
+  const actorsIn = (row: number): readonly Box[] => boxesOf(actors.filter((actor) => rowOfActor(actor) === row))
+  return [
+    ...records.map((resources, row) => [recordRow(props, resources), ...actorsIn(row)]),
+    pending ? [pendingArea(props), ...actorsIn(records.length)] : [],
+    actorsIn(-1),
+  ]
+}
+
+export function figureDrawing(props: FrameProps): Drawing {
+  const actors = figureActors(props)
+  const known = controlPlaneRows(
+    props,
+    actors.filter((actor) => actor.name !== 'kubelet' && !standsAtService(props, actor)),
+  )
+  const running = [...entranceRows(props, actors), areaRow(props, actors), objectRow(props)]
+  const links = [...linksOf(props), ...actors.flatMap((actor) => actor.links)]
+  return isDivided(props.figure) ? { knowledge: known, rows: running, links } : { rows: [...known, ...running], links }
 }

@@ -5,9 +5,9 @@
 
 import type { Layout } from '#shared/drawing/layout.ts'
 import { type Point, wayBetween } from '#shared/drawing/routes.ts'
+import { clientId, SERVICE_ID } from '../board-ids.ts'
 import type { Figure } from '../file/figure.ts'
 import type { FrameRequest } from '../protocol.ts'
-import { clientId, SERVICE_ID } from './figure-drawing.ts'
 
 const TRAVEL_MILLIS = 600
 const FADE_MILLIS = 400

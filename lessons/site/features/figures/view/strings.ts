@@ -1,6 +1,8 @@
 /** The texts that all figures share, in English and Chinese. */
+import type { PodCount } from '#engine/cluster/acts/act.ts'
+import { POD_STATE_NAMES } from '#shared/drawing/pod-states.ts'
 import type { MemberRole } from '../../../ui/cluster/etcd-members.ts'
-import type { ComponentState, FrameContainer, PodState } from '../protocol.ts'
+import type { ComponentState, FrameContainer } from '../protocol.ts'
 
 const EN = {
   states: {
@@ -22,16 +24,13 @@ const EN = {
   noService: 'does not exist',
   cluster: 'The cluster',
   unscheduled: 'Waiting for a node',
-  pods: {
-    waiting: 'Pending',
-    starting: 'Starting',
-    ready: 'Ready',
-    unready: 'Not ready',
-    failing: 'Failing',
-    done: 'Completed',
-    leaving: 'Terminating',
-    stopped: 'No power',
-  } satisfies Record<PodState, string>,
+  pods: POD_STATE_NAMES.en,
+  count: ({ wanted, found }: PodCount) => `wants ${wanted} · has ${found}`,
+  ready: (count: number) => `${count} ready`,
+  noNode: 'no node yet',
+  onNode: (node: string) => `on ${node}`,
+  stillReady: 'still “Ready”',
+  lists: (pods: readonly string[]) => `lists ${pods.join(', ') || 'no Pod'}`,
   nodeReady: 'Ready',
   nodeNotReady: 'NotReady',
   empty: 'empty',
@@ -129,16 +128,13 @@ const ZH_CN: typeof EN = {
   noService: '不存在',
   cluster: '集群',
   unscheduled: '等待分配节点',
-  pods: {
-    waiting: '等待中',
-    starting: '启动中',
-    ready: '就绪',
-    unready: '未就绪',
-    failing: '故障',
-    done: '已完成',
-    leaving: '正在终止',
-    stopped: '已断电',
-  },
+  pods: POD_STATE_NAMES['zh-cn'],
+  count: ({ wanted, found }) => `应有 ${wanted} · 现有 ${found}`,
+  ready: (count) => `就绪 ${count}`,
+  noNode: '尚无节点',
+  onNode: (node) => `在 ${node}`,
+  stillReady: '仍为“就绪”',
+  lists: (pods) => (pods.length > 0 ? `列有 ${pods.join('、')}` : '未列任何 Pod'),
   nodeReady: '就绪',
   nodeNotReady: '未就绪',
   empty: '空',

@@ -1,16 +1,14 @@
-/** Decides when a figure's clock runs, and passes the reader's inputs to its worker. */
+/** Decides when a figure's clock runs, and which of its frames the reader sees. */
 import type { RefObject } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
-import type { ReplayRecording } from '#engine/cluster/history.ts'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { usePlayback } from '#shared/drawing/acts/use-playback.ts'
 import type { Language } from '../../../platform/language.ts'
-import { pathTo } from '../../../platform/paths.ts'
 import { prefersReducedMotion, savesData } from '../../../platform/preferences.ts'
 import { whenReaderActs } from '../../../platform/reader.ts'
 import type { Figure } from '../file/figure.ts'
-import { type Frame, type Input, TICK_MILLIS, type WorkerReply } from '../protocol.ts'
-import { connectFigure, type FigureRequest } from './connection.ts'
-import { downloadOpening, playOpening } from './play.ts'
+import { type Frame, type Input, TICK_MILLIS } from '../protocol.ts'
 import { useIsBeingRead, useIsSeen } from './use-attention.ts'
+import { type FrameSource, useConnection } from './use-connection.ts'
 
 /** `still` is the first frame, before the engine is requested. */
 export type PlayerState = 'still' | 'loading' | 'live' | 'paused' | 'finished' | 'broken'
@@ -26,14 +24,10 @@ export interface Player {
   /** Also starts or resumes the clock. */
   readonly perform: (input: Input) => void
   readonly togglePause: () => void
+  /** Each shows one act of the figure's actors, and pauses there. Undefined if there is no such act. */
+  readonly toPreviousAct?: (() => void) | undefined
+  readonly toNextAct?: (() => void) | undefined
   readonly openInTerminal: () => void
-}
-
-async function showInPlayground(tab: Window | null, recording: ReplayRecording, language: Language): Promise<void> {
-  const { linkFor } = await import('#shared/share-link.ts')
-  const link = await linkFor(recording, new URL(pathTo(language, 'playground'), location.href).href)
-  const target = tab ?? window
-  target.location.href = link
 }
 
 function stateOf(frame: Frame | undefined, isPlaying: boolean | undefined): PlayerState {
@@ -80,6 +74,9 @@ function useTicks(isSeen: boolean, state: PlayerState, tick: () => void): void {
   }, [isRunning])
 }
 
+/** `untilAct` plays until the next act of an actor, and pauses there. */
+type Playing = boolean | 'untilAct'
+
 export function usePlayer(
   figure: Figure,
   still: Frame,
@@ -87,64 +84,49 @@ export function usePlayer(
   element: RefObject<HTMLElement>,
   openingUrl?: string,
 ): Player {
-  const [recordedFrame, setRecordedFrame] = useState<Frame>()
-  const [frame, setFrame] = useState<Frame>()
-  const [error, setError] = useState<string>()
-  const [isPlaying, setPlaying] = useState<boolean>()
+  const [source, setSource] = useState<FrameSource>()
+  const [playing, setPlaying] = useState<Playing>()
   const [hasInput, setHasInput] = useState(false)
-  const connection = useRef<(request: FigureRequest) => void>()
-  const newTabs = useRef<(Window | null)[]>([])
-  const fail = (message: string): void => {
-    setError(message)
-    for (const tab of newTabs.current.splice(0)) tab?.close()
+  const isPlaying = Boolean(playing)
+  const isSeen = useIsSeen(element)
+  const playback = usePlayback<Frame>(isSeen && isPlaying)
+  const onFrame = (frame: Frame, from: FrameSource): void => {
+    setSource(from)
+    playback.add(frame.moments ?? [], frame, frame.followsInput)
   }
-  const onReply = (reply: WorkerReply): void => {
-    if ('frame' in reply) setFrame(reply.frame)
-    else if ('error' in reply) fail(reply.error)
-    else
-      showInPlayground(newTabs.current.shift() ?? null, reply.recording, language).catch((cause) =>
-        setError(String(cause)),
-      )
-  }
-  const connect = (): ((request: FigureRequest) => void) =>
-    openingUrl === undefined
-      ? connectFigure(figure, onReply)
-      : playOpening({
-          still,
-          download: () => downloadOpening(openingUrl),
-          connect: (listener) => connectFigure(figure, listener),
-          onRecordedFrame: setRecordedFrame,
-          onReply,
-        })
-  const send = (request: FigureRequest): void => {
-    connection.current ??= connect()
-    connection.current(request)
-  }
+  const { send, openInTerminal, error } = useConnection({ figure, still, language, openingUrl, onFrame })
   const perform = (input: Input): void => {
     setPlaying(true)
     setHasInput(true)
     send(input)
   }
 
-  const validFrame = hasInput ? frame : (frame ?? recordedFrame)
+  const frame = playback.cue?.scene
+  const validFrame = hasInput && source !== 'engine' ? undefined : frame
   const state = error === undefined ? stateOf(validFrame, isPlaying) : 'broken'
   useAutoplay(element, () => setPlaying((chosen) => chosen ?? true))
-  const isSeen = useIsSeen(element)
-  useTicks(isSeen, state, () => send({ type: 'tick' }))
+  // Simulated time stands still while the reader is shown the acts of one tick.
+  useTicks(isSeen && !playback.isBehind, state, () => send({ type: 'tick' }))
   usePreload(isSeen && state !== 'still' && state !== 'broken', () => send({ type: 'preload' }))
+  useLayoutEffect(() => {
+    if (playing === 'untilAct' && playback.cue?.isAct) setPlaying(false)
+  }, [playback.cue])
 
+  const pausingAt = (step: () => void) => (): void => {
+    setPlaying(false)
+    step()
+  }
+  const playUntilAct = state === 'finished' ? undefined : (): void => setPlaying('untilAct')
   return {
-    frame: frame ?? recordedFrame ?? still,
-    isRecorded: !frame && recordedFrame !== undefined,
+    frame: frame ?? still,
+    isRecorded: source === 'recording',
     isOutdated: hasInput && state === 'loading',
     state,
     error,
     perform,
     togglePause: () => (state === 'finished' ? perform({ type: 'reset' }) : setPlaying(!isPlaying)),
-    openInTerminal: () => {
-      // A browser opens a tab only during the click, which is before the link is known.
-      newTabs.current.push(open('', '_blank'))
-      send({ type: 'record' })
-    },
+    toPreviousAct: playback.toPreviousAct && pausingAt(playback.toPreviousAct),
+    toNextAct: playback.toNextAct ? pausingAt(playback.toNextAct) : playUntilAct,
+    openInTerminal,
   }
 }

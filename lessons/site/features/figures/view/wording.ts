@@ -1,4 +1,5 @@
 /** Words a frame's values in the reader's language, for both the picture and its text twin. */
+import type { Language } from '../../../platform/language.ts'
 import type { Counter, Figure, Text } from '../file/figure.ts'
 import type {
   Detail,
@@ -21,6 +22,7 @@ import type { FigureStrings } from './strings.ts'
 export interface FrameProps {
   readonly figure: Figure
   readonly frame: Frame
+  readonly language: Language
   readonly strings: FigureStrings
   readonly translate: (text: Text) => string
 }
@@ -99,7 +101,7 @@ export function objectStateText(strings: FigureStrings, { text, content, state }
 }
 
 /** A control that the reader used, in its own words. */
-export function inputText({ figure, translate }: FrameProps, input: NamedInput): string {
+export function inputText({ figure, translate }: FrameProps, input: Pick<NamedInput, 'name' | 'choices'>): string {
   const [name, undo] = input.name.split('.')
   const button = figure.buttons.find((one) => one.name === name)
   if (button) return translate(((undo && button.undo) || button).label)

@@ -1,0 +1,83 @@
+/** Finds what the entries of `show.actors` have done and are waiting for, and the moments at which the reader sees each step. */
+import { keyOf } from '#engine/api/object.ts'
+import type { Act, Actor, Subject } from '#engine/cluster/acts/act.ts'
+import { waitsOf } from '#engine/cluster/acts/waits.ts'
+import type { History } from '#engine/cluster/history.ts'
+import { type Transition, transitionsSince } from '#engine/cluster/replay-steps.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { sortedKeys } from '#engine/std/sorted.ts'
+import { castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
+import { ACT_MILLIS } from '#shared/drawing/acts/playback.ts'
+import { stepsIn } from '#shared/drawing/acts/steps.ts'
+import type { ActivityType } from '#shared/drawing/acts/strings.ts'
+import { unmetConditions } from '../file/conditions.ts'
+import type { Figure } from '../file/figure.ts'
+import { type FrameActivity, TICK_MILLIS } from '../protocol.ts'
+import { arriveAt } from './arrival.ts'
+import { measuresOf } from './measures.ts'
+import { shownPods } from './objects.ts'
+import { sendRequests } from './requests.ts'
+import type { FigureRun } from './state.ts'
+
+/** The list of acts shows this many. */
+const MAX_STEPS = 8
+
+/** A longer chain, such as the creation of fifty Pods, skips to its last steps. */
+const MAX_MOMENTS = 12
+
+function showsType(run: FigureRun, actor: Actor, type: ActivityType): boolean {
+  const shown = run.figure.show.actors.find(({ name }) => name === castNameOf(actor))
+  if (!shown || unmetConditions(measuresOf(run), shown.when).length > 0) return false
+  return shown.acts ? shown.acts.includes(type) : !isRoutine(actor, type)
+}
+
+/** The board draws nodes, and objects of the namespace `default`. */
+function showsSubject(figure: Figure, world: World, { kind, key }: Subject): boolean {
+  if (kind === 'Pod') return shownPods(figure, world).some((pod) => keyOf(pod) === key)
+  return !key.includes('/') || key.startsWith('default/')
+}
+
+/** A moment shows whether the clients would get an answer just then. Those requests are neither drawn nor counted. */
+const withPresentClients = (moment: FigureRun): FigureRun => ({ ...moment, clients: sendRequests(moment).clients })
+
+/**
+ * Moves the run on to a later history, with a moment for each step on the way. With `showsCause`, the first moment is the
+ * cluster before any actor has reacted to the reader's input.
+ */
+export function withSteps(run: FigureRun, history: History, showsCause = false): FigureRun {
+  const { figure } = run
+  if (figure.show.actors.length === 0) return arriveAt(run, history)
+  const isShown = ({ actor, action, subject }: Act, { before, after }: Transition): boolean =>
+    showsType(run, actor, action.type) && [before, after].some((world) => showsSubject(figure, world, subject))
+  const steps = stepsIn(transitionsSince(run.history.world, history), isShown, run.steps.at(-1)?.number)
+
+  let latest: FigureRun = { ...run, requests: [], moments: [] }
+  const moments: FigureRun[] = []
+  if (showsCause) {
+    latest = arriveAt(latest, { ...history, world: steps[0]?.before ?? history.world })
+    moments.push(latest)
+  }
+  for (const { number, acts, after } of steps) {
+    const recent = [...latest.steps, { number, acts }].slice(-MAX_STEPS)
+    latest = arriveAt({ ...latest, steps: recent, ticksSinceStep: 0 }, { ...history, world: after })
+    moments.push(latest)
+  }
+  return { ...arriveAt(latest, history), moments: moments.slice(-MAX_MOMENTS).map(withPresentClients) }
+}
+
+export function frameActivity(run: FigureRun): FrameActivity | undefined {
+  const { figure, steps, podNames } = run
+  if (figure.show.actors.length === 0) return undefined
+  const { world } = run.history
+  return {
+    now: world.now,
+    origin: run.lastInputAt,
+    steps,
+    isActing: steps.length > 0 && run.ticksSinceStep * TICK_MILLIS < ACT_MILLIS,
+    waits: waitsOf(world).filter(
+      ({ actor, reason, subject }) => showsType(run, actor, reason.type) && showsSubject(figure, world, subject),
+    ),
+    stopped: sortedKeys(world.faults.down),
+    podNames: Object.fromEntries(podNames),
+  }
+}

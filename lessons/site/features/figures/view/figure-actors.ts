@@ -1,0 +1,67 @@
+/** Draws the entries of `show.actors`, and decides at which box each of them points. */
+import type { Subject } from '#engine/cluster/acts/act.ts'
+import type { ActListProps } from '#shared/drawing/acts/act-list.ts'
+import { type DrawnActor, drawnActor, type ShownActor } from '#shared/drawing/acts/drawn-actors.ts'
+import { cardId, nodeAreaId, SERVICE_ID } from '../board-ids.ts'
+import { unmetConditions } from '../file/conditions.ts'
+import { showsRecordsOf } from '../file/figure.ts'
+import type { FrameActivity } from '../protocol.ts'
+import { recordName } from './record-cards.ts'
+import type { FrameProps } from './wording.ts'
+
+export type FigureActor = ShownActor & DrawnActor
+
+const nameIn = ({ key }: Subject): string => key.slice(key.indexOf('/') + 1)
+
+function nameOf({ frame }: FrameProps, activity: FrameActivity, subject: Subject): string {
+  const name = nameIn(subject)
+  if (subject.kind === 'Pod') return activity.podNames[name] ?? name
+  if (subject.kind === 'Node') return name
+  const record = frame.records.find((one) => one.kind === subject.kind && one.name === name)
+  if (!record) return `${subject.kind} ${name}`
+  return record.version ?? recordName(record)
+}
+
+/** A kubelet and kube-proxy act on what runs. All others write records, and point at a Pod or a node only if that has no card. */
+function targetOf({ figure, frame }: FrameProps, subject: Subject, actor: ShownActor): string {
+  const name = nameIn(subject)
+  if (actor.name === 'endpointslice-controller') {
+    const slice = frame.records.find(({ kind }) => kind === 'EndpointSlice')
+    return slice ? cardId(slice.kind, slice.name) : SERVICE_ID
+  }
+  const actsOnNode = actor.name === 'kubelet' || actor.name === 'kube-proxy'
+  if (subject.kind === 'Pod' && (actsOnNode || !showsRecordsOf(figure, 'pods'))) return name
+  if (subject.kind === 'Node' && !showsRecordsOf(figure, 'nodes')) return nodeAreaId(name)
+  return cardId(subject.kind, name)
+}
+
+/** The actors with what they need to speak. Undefined for a figure without actors. */
+export function castOf(props: FrameProps): ActListProps | undefined {
+  const { figure, frame, language, translate } = props
+  const { activity } = frame
+  if (!activity) return undefined
+  const actors = figure.show.actors.flatMap(({ name, label }): readonly ShownActor[] => {
+    const shown = { name, label: label === undefined ? undefined : translate(label) }
+    return name === 'kubelet' ? frame.nodes.map((node) => ({ ...shown, node: node.name })) : [shown]
+  })
+  return {
+    actors,
+    context: {
+      language,
+      activity,
+      nameOf: (subject) => nameOf(props, activity, subject),
+      targetOf: (subject, actor) => targetOf(props, subject, actor),
+    },
+  }
+}
+
+export function figureActors(props: FrameProps): readonly FigureActor[] {
+  const cast = castOf(props)
+  if (!cast) return []
+  return cast.actors.map((shown) => {
+    const { box, links } = drawnActor(cast.context, shown)
+    const { when } = props.figure.show.actors.find(({ name }) => name === shown.name)!
+    const isHidden = unmetConditions(props.frame.measures, when).length > 0
+    return { ...shown, box: isHidden ? { ...box, emphasis: 'hidden' } : box, links }
+  })
+}
