@@ -12,18 +12,23 @@ buttons:
       steps: [powerOn: all]
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { columns: 3 }
+show:
+  records: [[deployments], [pods], [nodes]]
+  actors:
+    - node-controller
+    - { name: replicaset-controller, label: { en: Controller, zh-cn: 控制器 } }
+  columns: 3
 narration:
   - when: { podsLost: ">0", nodesNotReady: 0 }
-    speed: 10
+    speed: 6
     text:
-      en: The node is off, but Kubernetes has not noticed yet. Requests that go to its Pods fail.
-      zh-cn: 节点断电了，但 Kubernetes 还没有察觉，发往它上面的 Pod 的请求都会失败。
+      en: Kubernetes has not noticed yet, so it still sends requests to the dead Pods.
+      zh-cn: Kubernetes 还没有察觉，所以仍在把请求发给已经停止的 Pod。
   - when: { podsLost: ">0" }
-    speed: 60
+    speed: 40
     text:
-      en: The silent node gets no more requests. It has five minutes to come back, shown here in fast motion.
-      zh-cn: 失联的节点不再收到请求。Kubernetes 会再等它五分钟，这里是快进画面。
+      en: The silent node gets no more requests. It has five minutes to come back.
+      zh-cn: 失联的节点不再收到请求。Kubernetes 会再等它五分钟。
   - when: { nodesLost: 0, nodesNotReady: ">0" }
     speed: 5
     text:
@@ -31,10 +36,10 @@ narration:
       zh-cn: 节点正在启动。已在别处运行的 Pod 不会迁回来。
   - when: { nodesLost: 1 }
     text:
-      en: The controller has replaced the lost Pods on the other node. The old ones are marked for removal (Terminating).
-      zh-cn: 控制器已在另一个节点上补齐了 Pod。失联节点上的旧 Pod 被标记为待删除（正在终止）。
+      en: Kubernetes has given up on the lost Pods, and the controller replaces them.
+      zh-cn: Kubernetes 放弃了失联的 Pod，控制器随即补上新的。
   - text:
-      en: Both nodes have power, and the Service spreads the requests over the ready Pods.
+      en: Both nodes have power, and the Service spreads requests over the ready Pods.
       zh-cn: 两个节点都有电，Service 把请求分发给就绪的 Pod。
 claims:
   - says: it takes about 50 seconds of silence as proof

@@ -14,7 +14,12 @@ buttons:
   - name: delete
     label: { en: Delete a Pod, zh-cn: 删除一个 Pod }
     steps: [kubectl delete pod $POD]
-show: { rows: 2, columns: 2, code: false }
+show:
+  records: [[deployments]]
+  actors:
+    - { name: replicaset-controller, label: { en: Controller, zh-cn: 控制器 } }
+  columns: 2
+  code: false
 narration:
   - when: { ready: <replicas }
     text:

@@ -14,7 +14,13 @@ buttons:
 counters:
   - { measure: ben.failed, label: { en: failed for Ben, zh-cn: Ben 失败的请求 }, badIf: ">0" }
   - { measure: ana.failed, label: { en: failed for Ana, zh-cn: Ana 失败的请求 }, badIf: ">0" }
-show: { timeline: false, pods: [ip], columns: 1, code: false }
+show:
+  timeline: false
+  pods: [ip]
+  actors:
+    - { name: endpointslice-controller, label: { en: Another controller, zh-cn: 另一个控制器 } }
+  columns: 1
+  code: false
 narration:
   - when: { delete: 0 }
     text:

@@ -20,7 +20,12 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { timeline: false, pods: [restarts], code: false }
+show:
+  timeline: false
+  pods: [restarts]
+  nodeLabel: { en: Your machine, zh-cn: 你的机器 }
+  actors: [{ name: kubelet, when: { policy: Always } }]
+  code: false
 narration:
   - when: { crash: 0 }
     text:

@@ -15,9 +15,11 @@ buttons:
     undo:
       label: { en: Restore the power, zh-cn: 恢复供电 }
       steps: [powerOn: all]
-counters:
-  - { measure: downtime, label: { en: without a shop, zh-cn: 无法营业 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
-show: { timeline: false }
+show:
+  timeline: false
+  actors:
+    - { name: node-controller, label: Kubernetes }
+    - { name: kubelet, acts: [restart, remove] }
 narration:
   - when: { after: power.undo, pods: 0 }
     text:

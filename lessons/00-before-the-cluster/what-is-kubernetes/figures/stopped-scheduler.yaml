@@ -15,7 +15,15 @@ settings:
     options:
       - { label: { en: Stopped, zh-cn: 停止 }, steps: [stop: kube-scheduler] }
       - { label: { en: Running, zh-cn: 运行 }, steps: [start: kube-scheduler] }
-show: { pending: true, columns: 2, code: false }
+show:
+  records: [[deployments]]
+  actors:
+    - { name: replicaset-controller, label: { en: Controller, zh-cn: 控制器 } }
+    - scheduler
+    - kubelet
+  pending: true
+  columns: 2
+  code: false
 narration:
   - when: { scheduler: Stopped, pending: ">0" }
     text:
