@@ -540,12 +540,12 @@ test('a source of traffic is a client, whose requests fail although the Pods are
   expect(linksAt(40)).toContain('users failing web')
 })
 
-test('a smaller pane shortens the names of Pods and then makes them tiles, which keep their real names', () => {
+test('a Pod has one short name at any size, and a tile keeps its real name', () => {
   const context = contextIn(after([served('web', '--image=nginx --replicas=4')]))
   const [{ name }] = context.workloads[0].groups[0].pods
   const areaIn = (width, height) =>
     itemsOf(fittedDrawing(context, 'applications', { width, height }).drawing).find(isArea)
-  expect(areaIn(900, 300).boxes[0].name).toBe(name)
+  expect(areaIn(900, 300).boxes[0].name).toBe(`web…${name.slice(-5)}`)
   expect(areaIn(480, 300).boxes[0].name).toBe(`web…${name.slice(-5)}`)
   expect(areaIn(200, 80).isDense).toBe(true)
   expect(areaIn(200, 80).boxes[0].fullName).toContain(name)

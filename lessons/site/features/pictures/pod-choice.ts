@@ -4,6 +4,7 @@ import type { Pod } from '#engine/api/types.generated.ts'
 import { POD_TEMPLATE_HASH_LABEL } from '#engine/api/well-known-names.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { listObjects } from '#engine/etcd/store.ts'
+import { shortPodName } from '#shared/drawing/short-pod-name.ts'
 import { isSystemNamespace } from '../../ui/cluster/system-namespaces.ts'
 
 interface Named {
@@ -43,8 +44,6 @@ export function workloadOf({ metadata }: Pod): string {
   return hash && owner.name.endsWith(`-${hash}`) ? owner.name.slice(0, -hash.length - 1) : owner.name
 }
 
-/** `web-7d876db474-9sgqj` → `web-9sgqj`, and for a CronJob `backup-29460061-778m5` → `backup-778m5` */
-export function shortNameOf({ metadata: { name, labels } }: Pod): string {
-  const hash = labels?.[POD_TEMPLATE_HASH_LABEL]
-  return hash === undefined ? name.replace(/-\d{8}-(?=\w{5}$)/, '-') : name.replace(`-${hash}-`, '-')
-}
+/** A name that a person has chosen is never shortened, even if it looks generated. */
+export const shortNameOf = ({ metadata: { name, generateName } }: Pod): string =>
+  generateName ? shortPodName(name) : name

@@ -1,12 +1,11 @@
 /** Gives Pods with generated names short ones, such as `web A`, with letters in the order of their appearance. */
 import type { Pod } from '#engine/api/types.generated.ts'
 import { podLetters } from '#shared/drawing/pod-letters.ts'
+import { ELLIPSIS } from '#shared/drawing/short-pod-name.ts'
 import { shortNameOf } from '../../pictures/pod-choice.ts'
 import type { Figure } from '../file/figure.ts'
 import { shownPods } from './objects.ts'
 import type { FigureRun } from './state.ts'
-
-const RANDOM_SUFFIX = /-\w{5}$/
 
 /** The reader must be able to find a Pod that another part of the figure calls by its real name. */
 const printsRealNames = ({ show }: Figure): boolean =>
@@ -14,8 +13,8 @@ const printsRealNames = ({ show }: Figure): boolean =>
 
 function newName(figure: Figure, pod: Pod, taken: Iterable<string>): string {
   const name = shortNameOf(pod)
-  if (!pod.metadata.generateName || !RANDOM_SUFFIX.test(name) || printsRealNames(figure)) return name
-  const stem = `${name.replace(RANDOM_SUFFIX, '')} `
+  if (!name.includes(ELLIPSIS) || printsRealNames(figure)) return name
+  const stem = `${name.slice(0, name.indexOf(ELLIPSIS))} `
   return stem + podLetters([...taken].filter((other) => other.startsWith(stem)).length)
 }
 

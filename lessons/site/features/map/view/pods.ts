@@ -1,10 +1,11 @@
 /**
- * The boxes of Pods. They have their real names, because the reader types those.
+ * The boxes of Pods. Their real names are shortened, and the inspector has the full ones.
  *
  * A pale Pod belongs to an earlier revision during a rollout. A dashed grey box is terminating, or is wanted but does
  * not exist. A full CPU bar is the Pod's limit, or else its request, or else one core.
  */
 import type { Box, Line, Tone } from '../../../../shared/drawing/model.ts'
+import { shortPodName } from '../../../../shared/drawing/short-pod-name.ts'
 import { type MapPod, podId } from '../model.ts'
 import { symptomText } from '../strings.ts'
 import { hasTag, type Tag } from '../topics.ts'
@@ -55,7 +56,7 @@ export function podBox(context: MapContext, pod: MapPod, shared?: readonly Tag[]
   return {
     id,
     kind: 'Pod',
-    name: pod.name,
+    name: shortPodName(pod.name),
     fullName: podDescription(context, pod),
     status: context.detail === 'brief' && status === 'Running' ? undefined : status,
     tone,

@@ -2,27 +2,15 @@
 import { groupBy } from '#engine/std/group-by.ts'
 import { sum } from '#engine/std/lists.ts'
 import { type Layout, layoutOf } from '../../../../shared/drawing/layout.ts'
-import { type Area, type Box, type Drawing, type Item, isArea, type Link } from '../../../../shared/drawing/model.ts'
+import { type Area, type Drawing, type Item, isArea, type Link } from '../../../../shared/drawing/model.ts'
 import { middleOf } from '../../../../shared/drawing/routes.ts'
 import { GAP, textWidth } from '../../../../shared/drawing/sizes.ts'
 
 const NAME_SIZE = 14
-/** A narrow box uses this size. */
-const SMALL_NAME_SIZE = 12
 /** More links into one workload are hard to follow. */
 const MAX_POD_LINKS = 4
 
-/** The name of a workload, the hash of its template if there is one, and the five characters that tell its Pods apart. */
-const GENERATED_NAME = /^(.+?)(?:-[^aeiou.-]{6,10})?-([^aeiou.-]{5})$/
-
 const roomIn = ({ places }: Layout, { id }: Item): number => places.get(id)!.width - GAP
-
-function withShortName(layout: Layout, pod: Box): Box {
-  const [, stem, suffix] = (pod.kind === 'Pod' && GENERATED_NAME.exec(pod.name)) || []
-  // All Pods of a workload get the same form, however wide their random characters are.
-  const fits = (name: string): boolean => textWidth('x', SMALL_NAME_SIZE) * (name.length + 1) <= roomIn(layout, pod)
-  return suffix ? { ...pod, name: [pod.name, `${stem}…${suffix}`].find(fits) ?? `…${suffix}` } : pod
-}
 
 /** The kind stands before the name if both fit. */
 function withFittingNames(layout: Layout, item: Item): Item {
@@ -30,7 +18,7 @@ function withFittingNames(layout: Layout, item: Item): Item {
   const withoutCaption = { caption: undefined, fullName: `${caption ?? ''} ${item.fullName ?? name}`.trim() }
   if (isArea(item)) {
     const fits = textWidth(caption && `${caption} `) + textWidth(name, NAME_SIZE) <= roomIn(layout, item)
-    return { ...item, ...(!fits && withoutCaption), boxes: item.boxes.map((box) => box && withShortName(layout, box)) }
+    return fits ? item : { ...item, ...withoutCaption }
   }
   if (kind !== 'Service') return item
   const services = layout.bands[layout.places.get(item.id)!.band]!.places.filter((place) => place.item.kind === kind)
