@@ -49,6 +49,12 @@ export type Write =
   | { readonly type: 'bind'; readonly node: string }
   | { readonly type: 'find-no-node' }
   | { readonly type: 'bind-volume'; readonly volume: string }
+  /** Marks a PersistentVolume as `Released`, because its claim is gone. */
+  | { readonly type: 'release-volume' }
+  /** A provisioner removes a released PersistentVolume, whose disk it has deleted. */
+  | { readonly type: 'delete-volume' }
+  /** Lets the deletion of a claim end, because no Pod uses it any more. */
+  | { readonly type: 'unprotect-claim' }
   /** Sets the condition `Ready` of a Pod or a node. */
   | { readonly type: 'mark-ready' | 'mark-not-ready' }
   /** Sets the condition `Ready` of a node to `Unknown`, because its heartbeats have stopped. */
@@ -68,6 +74,8 @@ export type NodeAction =
   | { readonly type: 'probe-pass'; readonly probe: ProbeKind }
   | { readonly type: 'probe-fail'; readonly probe: ProbeKind; readonly failures: number; readonly threshold: number }
   | { readonly type: 'pre-stop' | 'sigterm' | 'sigkill' }
+  /** Writes the files of a volume again, because its ConfigMap or Secret has changed. */
+  | { readonly type: 'refresh-volume' }
   /** kube-proxy starts or stops sending a Service's new connections to the Pod. */
   | { readonly type: 'route' | 'unroute' }
 
@@ -90,6 +98,10 @@ export type WaitReason =
   | { readonly type: 'restart-back-off' | 'pull-back-off' }
   /** For a container to end its preStop hook, or to exit after SIGTERM, within the grace period. */
   | { readonly type: 'pre-stop' | 'grace-period' }
+  /** For the kubelet's next sync of a Pod, in which it writes a changed ConfigMap or Secret to the Pod's volume. */
+  | { readonly type: 'volume-sync' }
+  /** For the next attempt to mount a volume, or to set the variables of a container. */
+  | { readonly type: 'mount-retry' | 'config-retry' }
   /** For the end of an autoscaler's stabilization window, after which it scales down. */
   | { readonly type: 'stabilization' }
   /** For kube-proxy's next synchronization, in which it learns of changed endpoints. */

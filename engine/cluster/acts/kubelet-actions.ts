@@ -82,9 +82,13 @@ const failedStarts = (before: PodRecord, after: PodRecord): readonly NodeAction[
     .filter(([name, { reason }]) => !reason.endsWith('BackOff') && getOwn(before.failures, name)?.reason !== reason)
     .map(([, { reason }]) => ({ type: 'fail-to-start', reason }))
 
+const volumeRefreshes = (before: PodRecord, after: PodRecord): readonly NodeAction[] =>
+  before.hasStaleVolumes && !after.hasStaleVolumes ? [{ type: 'refresh-volume' }] : []
+
 export const kubeletActions = (before: PodRecord, after: PodRecord, now: Millis): readonly NodeAction[] => [
   ...noticedExits(before, after),
   ...after.pod.spec.containers.flatMap((container) => probeActions(before, after, container)),
   ...after.runtime.containers.flatMap((container) => containerActions(before, after, container, now)),
   ...failedStarts(before, after),
+  ...volumeRefreshes(before, after),
 ]

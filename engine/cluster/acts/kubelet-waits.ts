@@ -1,8 +1,11 @@
-/** Lists what the kubelets are waiting for: the next probe, the end of a back-off, or the end of a grace period. */
+/** Lists what the kubelets are waiting for: the next probe or sync, the end of a back-off, or the end of a grace period. */
 import type { Container } from '../../api/types.generated.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
 import type { PodRecord } from '../../node/kubelet/pod-record.ts'
 import { PROBE_KINDS, periodOf, probeKey, probeOf } from '../../node/kubelet/prober/worker.ts'
+import { MAX_REFRESH_DELAY } from '../../node/kubelet/volumes/refresh-volumes.ts'
+import { mountBackOff } from '../../node/kubelet/volumes/volume-manager.ts'
+import { upcoming } from '../../std/agenda.ts'
 import { getOwn } from '../../std/own.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
@@ -45,21 +48,38 @@ function backOffWaits(record: PodRecord, { name, image = '' }: Container): reado
   return [{ reason: { type: 'restart-back-off' }, since: latest.finishedAt, until: latest.finishedAt + restart.delay }]
 }
 
-function podWaits(record: PodRecord): readonly PodWait[] {
+/** The first wait for a volume is no retry: it may only be for the volume to be attached. */
+function retryWaits({ worker: { step, syncedAt, dueAt }, failures }: PodRecord): readonly PodWait[] {
+  if (step?.kind === 'mounting' && step.retries > 0)
+    return [{ reason: { type: 'mount-retry' }, since: step.retryAt - mountBackOff(step.retries), until: step.retryAt }]
+  const lacksConfig = Object.values(failures).some(({ reason }) => reason === 'CreateContainerConfigError')
+  if (!lacksConfig || syncedAt === null || dueAt === null) return []
+  return [{ reason: { type: 'config-retry' }, since: syncedAt, until: dueAt }]
+}
+
+/** Only the agenda knows when this sync is due. */
+function volumeSyncWaits({ agenda }: World, { pod, hasStaleVolumes }: PodRecord): readonly PodWait[] {
+  if (!hasStaleVolumes) return []
+  const due = upcoming(agenda).find(([, fact]) => fact.type === 'volumes/refreshed' && fact.pod === pod.metadata.uid)
+  return due ? [{ reason: { type: 'volume-sync' }, since: due[0] - MAX_REFRESH_DELAY, until: due[0] }] : []
+}
+
+function podWaits(world: World, record: PodRecord): readonly PodWait[] {
   const stopping = stoppingWaits(record)
   if (stopping.length > 0 || record.worker.phase !== 'syncing') return stopping
   const { initContainers = [], containers } = record.pod.spec
-  return [...initContainers, ...containers].flatMap((container) => [
+  const containerWaits = [...initContainers, ...containers].flatMap((container) => [
     ...probeWaits(record, container),
     ...backOffWaits(record, container),
   ])
+  return [...containerWaits, ...retryWaits(record), ...volumeSyncWaits(world, record)]
 }
 
-export const kubeletWaits = ({ machines }: World): readonly Wait[] =>
-  sortedEntries(machines)
+export const kubeletWaits = (world: World): readonly Wait[] =>
+  sortedEntries(world.machines)
     .filter(([, machine]) => machine.kubelet.running)
     .flatMap(([node, machine]) =>
       recordsIn(machine).flatMap((record) =>
-        podWaits(record).map((wait) => ({ actor: kubeletOn(node), subject: subjectOf(record.pod), ...wait })),
+        podWaits(world, record).map((wait) => ({ actor: kubeletOn(node), subject: subjectOf(record.pod), ...wait })),
       ),
     )

@@ -1,6 +1,6 @@
 /** Says what a write to the API server means. Routine writes, such as Events, Leases and most statuses, mean nothing. */
 import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../api/object.ts'
-import type { PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { getObject, type LoggedChange, listObjects, type Store } from '../../etcd/store.ts'
 import { isNodeReady, type Node, readyConditionOf } from '../../kinds/core/node/node.ts'
 import { conditionOf, isPodActive, isPodReady } from '../../kinds/core/pod/pod-state.ts'
@@ -51,6 +51,17 @@ function claimWrite(before: PersistentVolumeClaim, after: PersistentVolumeClaim)
   return becameBound ? { type: 'bind-volume', volume: after.spec.volumeName ?? '' } : undefined
 }
 
+const isReleased = (object: KubeObject): boolean =>
+  object.kind === 'PersistentVolume' && (object as PersistentVolume).status?.phase === 'Released'
+
+/** The steps by which the storage of a deleted claim is reclaimed. */
+function reclaimWrite(before: KubeObject, after: KubeObject | undefined, actor: Actor): Write | undefined {
+  if (actor.name === 'pvc-protection-controller' && !after) return { type: 'unprotect-claim' }
+  if (!isReleased(before)) return after && isReleased(after) ? { type: 'release-volume' } : undefined
+  const beginsDeletion = !isDeleting(before) && (!after || isDeleting(after))
+  return beginsDeletion && actor.role === 'controller' ? { type: 'delete-volume' } : undefined
+}
+
 function ownerWrite(before: KubeObject, after: KubeObject): Write | undefined {
   if (controllerOf(before)?.uid === controllerOf(after)?.uid) return undefined
   return { type: controllerOf(after) ? 'adopt' : 'release' }
@@ -81,6 +92,8 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
   const countFor = (object: KubeObject): PodCount | undefined =>
     actor.name === 'replicaset-controller' ? podCountFor(store, object) : undefined
   if (!before) return { type: 'create', count: countFor(after!) }
+  const reclaim = reclaimWrite(before, after, actor)
+  if (reclaim) return reclaim
   if (isDeleting(before) && !after) return { type: 'remove' }
   if (!after || (isDeleting(after) && !isDeleting(before)))
     return isDisruptionTarget(before) ? { type: 'evict' } : { type: 'delete', count: countFor(before) }

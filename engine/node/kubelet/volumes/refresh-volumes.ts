@@ -23,6 +23,7 @@ import { isRendered, MAX_MOUNT_BACKOFF, mountBackOff, renderVolume, reportMountF
 
 const MIN_DELAY: Millis = seconds(60)
 const JITTER: Millis = seconds(30)
+export const MAX_REFRESH_DELAY: Millis = MIN_DELAY + JITTER
 
 function referencesObject(volume: Volume, resource: string, name: string): boolean {
   const { configMap, secret, projected } = volume

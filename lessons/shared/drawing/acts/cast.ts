@@ -107,6 +107,15 @@ const MEMBERS = {
     resources: ['persistentvolumeclaims', 'persistentvolumes'],
     texts: { en: ['Volume controller', 'matches claims with volumes'], 'zh-cn': ['卷控制器', '为申领匹配卷'] },
   },
+  'claim-protection-controller': {
+    icon: ICONS.loop,
+    programs: ['pvc-protection-controller'],
+    resources: ['persistentvolumeclaims'],
+    texts: {
+      en: ['PVC protection controller', 'keeps a claim while a Pod uses it'],
+      'zh-cn': ['PVC 保护控制器', '只要有 Pod 在使用，就留住 PVC'],
+    },
+  },
   provisioner: {
     icon: ICONS.loop,
     programs: ['local-path-provisioner', 'disk-driver'],

@@ -33,6 +33,7 @@ const gate = z.strictObject({
   within: text.optional(),
   /** The gate is hidden unless these conditions hold. */
   only: conditions.default({}),
+  /** By default, a label that begins with a kind or a part of Kubernetes, such as `ConfigMap` or `kubelet`, has its shape. */
   shape: z.enum(['gate', 'pod', 'service', 'disk', 'node']).default('gate'),
 })
 
@@ -91,6 +92,8 @@ export const storeSchema = z
   .strictObject({
     values,
     label: text,
+    /** `disk` is a cylinder. `records` is for objects in the API server, and draws each value as a card. */
+    shape: z.enum(['disk', 'records']).default('disk'),
     keys: z.array(key).min(1).max(5),
     /** The caption of a column. It keeps the text that it had when the column was added. */
     heading: note,

@@ -190,8 +190,10 @@ function figureProblems(figure: Figure): readonly string[] {
   const needsNodes = show.members || show.nodeNotes || show.components.length > 0 || show.nodes.length > 0
   if (show.groups.length > 0 && needsNodes)
     problems.push('show.groups: the groups replace the nodes. Remove "components", "members", "nodes" and "nodeNotes".')
-  if (show.actors.length + show.records.length > 0 && !showsBoard(figure))
-    problems.push('show: "actors" and "records" are drawn on the board. Remove them, or show the board.')
+  if (show.records.length > 0 && !showsBoard(figure))
+    problems.push('show: "records" are drawn on the board. Remove them, or show the board.')
+  if (show.actors.length > 0 && !showsBoard(figure) && !show.picture)
+    problems.push('show: "actors" are drawn on the board or with a picture. Remove them, or show one of those.')
   if (show.groups.length > 0 && show.actors.some(({ name }) => name === 'kubelet'))
     problems.push('show.actors: a kubelet is drawn on its node, and the groups replace the nodes. Remove one of them.')
   if (show.nodeLabel !== undefined && (cluster.preset || (cluster.nodes ?? 1) !== 1))

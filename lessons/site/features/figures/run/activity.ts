@@ -16,6 +16,7 @@ import { type FrameActivity, TICK_MILLIS } from '../protocol.ts'
 import { arriveAt } from './arrival.ts'
 import { measuresOf } from './measures.ts'
 import { shownPods } from './objects.ts'
+import { withPicture } from './picture.ts'
 import { sendRequests } from './requests.ts'
 import type { FigureRun } from './state.ts'
 
@@ -62,7 +63,9 @@ export function withSteps(run: FigureRun, history: History, showsCause = false):
     latest = arriveAt({ ...latest, steps: recent, ticksSinceStep: 0 }, { ...history, world: after })
     moments.push(latest)
   }
-  return { ...arriveAt(latest, history), moments: moments.slice(-MAX_MOMENTS).map(withPresentClients) }
+  const played = moments.slice(-MAX_MOMENTS).map(withPresentClients)
+  const redrawsPicture = showsCause || figure.show.picture?.live
+  return { ...arriveAt(latest, history), moments: redrawsPicture ? played.map(withPicture) : played }
 }
 
 export function frameActivity(run: FigureRun): FrameActivity | undefined {
