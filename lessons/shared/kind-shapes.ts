@@ -67,7 +67,7 @@ const ICONS: Readonly<Record<string, Icon>> = {
   CronJob: [ring(8, 8, 6.5), 'M8 4.5V8l2.5 2'],
   HorizontalPodAutoscaler: ['M2.5 13a6.8 6.8 0 1 1 11 0z', 'm8 10 3-4M4 8.5h.5M7 5v.5'],
   PodDisruptionBudget: ['M1.5 8a6.5 6.5 0 0 1 13 0z', 'M8 8v5q0 1.5-1.5 1.5T5 13'],
-  PersistentVolumeClaim: [DISK, `${DISK_LID}M5.8 10l1.6 1.6 3-3`],
+  PersistentVolumeClaim: ['M1.5 3.5h13v3a1.5 1.5 0 0 0 0 3v3h-13v-3a1.5 1.5 0 0 0 0-3z', 'm5.7 8.2 1.6 1.6 3-3.3'],
   PersistentVolume: [DISK, `${DISK_LID}M2.5 8c0 3 11 3 11 0`],
   StorageClass: [DISK, `${DISK_LID}M8 8.3v4M6 10.3h4`],
   ConfigMap: ['M3 1.5h6.5L13 5v9.5H3z', 'M5.5 8h5M5.5 11h5M5.5 5H8'],
@@ -114,7 +114,3 @@ export function kindNamed(name: string): string | undefined {
 }
 
 export const iconOf = (kind: string): Icon => ICONS[kindNamed(kind) ?? ''] ?? OTHER
-
-/** The class of `shapes.css` for a kind. Undefined for one that is drawn as a plain box. */
-export const shapeOf = (kind = ''): string | undefined =>
-  ['Pod', 'Service', 'Node'].includes(kind) ? `shape-${kind.toLowerCase()}` : undefined

@@ -10,10 +10,9 @@ settings:
     object: ConfigMap/shop
     field: data.discount
     options: [0%, 20%, 50%]
-counters:
-  - { measure: elapsed, label: { en: elapsed, zh-cn: （自上次操作起） }, unit: { en: s, zh-cn: 秒 } }
 show:
   picture: { name: config-values }
+  actors: [{ name: kubelet, acts: [refresh-volume, volume-sync] }]
   code: false
 narration:
   - when: { picture.outdated: 0 }

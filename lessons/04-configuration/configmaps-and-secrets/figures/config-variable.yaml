@@ -16,6 +16,7 @@ buttons:
     steps: [kubectl rollout restart deployment web]
 show:
   picture: { name: config-values }
+  actors: [{ name: kubelet, acts: [start] }]
   code: false
 narration:
   - when: { picture.outdated: 1 }

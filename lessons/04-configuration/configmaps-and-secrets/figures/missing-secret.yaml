@@ -27,6 +27,7 @@ buttons:
     steps: [kubectl create secret generic db --from-literal=password=s3cret]
 show:
   picture: { name: config-values }
+  actors: [{ name: kubelet, acts: [start, config-retry, mount-retry] }]
   code: false
 narration:
   - when: { picture.status: Running }

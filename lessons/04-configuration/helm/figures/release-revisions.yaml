@@ -23,6 +23,7 @@ show:
     name: store
     live: false
     store:
+      shape: records
       values:
         history: "helm history sale -o json | jq -r '.[] | \"\\(.revision) \\(.status) \\(.description)\"' | while read n status why; do echo \"sale.v$n|$why|$(helm get manifest sale --revision $n | grep -o 'nginx:[0-9.]*')|$status\"; done"
       label: { en: One Secret for each revision, zh-cn: 每个修订版本一个 Secret }
@@ -32,6 +33,13 @@ show:
         - { label: { en: Made by, zh-cn: 来源 } }
         - { label: { en: Image, zh-cn: 镜像 } }
         - { label: { en: Status, zh-cn: 状态 } }
+      readers:
+        - label: Helm
+          gets:
+            - { when: { current: 1 }, text: { en: "installed the chart: saved revision 1", zh-cn: 安装了 Chart：保存为修订版本 1 } }
+            - when: { after: upgrade }
+              text: { en: "reads the last values, changes the image: saves revision {current}", zh-cn: "读取上次的值并修改镜像：保存为修订版本 {current}" }
+            - text: { en: "reads revision 1, applies it again: saves revision {current}", zh-cn: "读取修订版本 1 并重新应用：保存为修订版本 {current}" }
 narration:
   - when: { after: start }
     text: { en: Helm has saved the installation as revision 1., zh-cn: Helm 把这次安装保存为修订版本 1。 }

@@ -21,6 +21,7 @@ settings:
     restart: true
 show:
   picture: { name: volumes, live: false }
+  actors: [{ name: volume-controller, acts: [bind-volume] }]
   code: false
 narration:
   - when: { picture.volume: small }

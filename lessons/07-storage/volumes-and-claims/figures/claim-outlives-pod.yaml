@@ -15,6 +15,7 @@ buttons:
     waitFor: { ready: 1, terminating: 0 }
 show:
   picture: { name: volumes, options: { subject: order } }
+  actors: [replicaset-controller]
   output: 1
 narration:
   - when: { after: start }

@@ -27,6 +27,11 @@ buttons:
       steps: [kubectl delete pod $POD --wait=false]
 show:
   picture: { name: volumes, options: { subject: order } }
+  actors:
+    - { name: claim-protection-controller, acts: [unprotect-claim] }
+    - { name: volume-controller, acts: [release-volume] }
+    - { name: provisioner, acts: [delete-volume] }
+  code: false
 narration:
   - when: { picture.claim: Bound }
     text:
@@ -36,6 +41,14 @@ narration:
     text:
       en: The claim is only marked for deletion, as long as a Pod still uses it.
       zh-cn: 只要还有 Pod 在使用，PVC 就只是被标记为待删除。
+  - when: { picture.volumes: Bound }
+    text:
+      en: The Pod has gone, so the claim goes too.
+      zh-cn: Pod 已经消失，PVC 也随之被删除。
+  - when: { policy: Is deleted, picture.volumes: Released }
+    text:
+      en: The volume is `Released`, and its reclaim policy is `Delete`.
+      zh-cn: 卷变为 `Released`，而它的回收策略是 `Delete`。
   - when: { policy: Is kept, picture.contents: order 42 }
     text:
       en: The volume is `Released`, and keeps its data. The Deployment's new Pod waits for the missing claim.

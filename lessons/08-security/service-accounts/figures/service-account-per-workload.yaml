@@ -43,7 +43,7 @@ show:
       gates:
         - { label: { en: Authentication, zh-cn: 认证 }, note: { en: The Pod's token names its ServiceAccount, zh-cn: Pod 的令牌写明了它的 ServiceAccount }, within: { en: API server, zh-cn: API 服务器 } }
         - { label: { en: Authorization, zh-cn: 鉴权 }, note: { en: "The RoleBinding lets `{bound}` list Secrets", zh-cn: "RoleBinding 允许 `{bound}` 列出 Secret" }, within: { en: API server, zh-cn: API 服务器 } }
-        - { label: { en: Secrets, zh-cn: Secret }, shape: disk }
+        - { label: { en: Secrets, zh-cn: Secret } }
       requests:
         - label: Pod backup
           note: { en: lists Secrets, zh-cn: 列出 Secret }

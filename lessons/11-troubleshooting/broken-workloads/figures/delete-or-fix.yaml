@@ -15,6 +15,7 @@ show:
   picture:
     name: store
     store:
+      shape: records
       values:
         newest: kubectl get pods --sort-by=.metadata.creationTimestamp -o name | tail -n 1 | sed 's/.*-/web-…/'
         image: kubectl get pods --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].spec.containers[0].image}'

@@ -63,6 +63,7 @@ show:
   picture:
     name: store
     store:
+      shape: records
       label: { en: "What the API server stores, which survives a crash", zh-cn: API 服务器保存的内容，崩溃后仍然存在 }
       keys:
         - label: { en: Controller, zh-cn: 控制器 }

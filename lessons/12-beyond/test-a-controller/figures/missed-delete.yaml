@@ -50,6 +50,7 @@ show:
   picture:
     name: store
     store:
+      shape: records
       label: { en: What the API server stores, zh-cn: API 服务器保存的内容 }
       heading: [{ when: { delete: 0 }, text: { en: At first, zh-cn: 起初 } }, { when: { ready: 0 }, text: { en: You delete it, zh-cn: 你删除了它 } }, { en: The operator acts, zh-cn: Operator 处理 }]
       keys:

@@ -1,5 +1,7 @@
-/** Draws a controller as a box with its rules, and highlights those that apply. */
+/** Draws a controller as an actor with its rules, and highlights those that apply. */
 import type { JSX } from 'preact'
+import { CONTROLLER_ICON } from '#shared/label-shapes.ts'
+import { ActorCircle } from '../../ui/cluster/ActorCircle.tsx'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 
 interface Rule {
@@ -10,15 +12,22 @@ interface Rule {
   readonly status: string
 }
 
-export const ControllerBox = ({
-  name,
-  rules,
-}: {
-  readonly name: string
+interface ControllerProps {
+  /** Its name, or the whole actor. */
+  readonly name: string | JSX.Element
   readonly rules: readonly Rule[]
-}): JSX.Element => (
-  <div>
-    <b>{name}</b>
+}
+
+export const ControllerBox = ({ name, rules }: ControllerProps): JSX.Element => (
+  <div class="controller-box">
+    {typeof name === 'string' ? (
+      <b class="controller-name">
+        <ActorCircle icon={CONTROLLER_ICON} />
+        {name}
+      </b>
+    ) : (
+      name
+    )}
     <ul>
       {rules.map(({ condition, action, applies, isBad, status }, index) => (
         <li key={index} data-applies={applies || undefined} data-bad={isBad || undefined}>

@@ -3,8 +3,12 @@
  * the result.
  */
 import type { ComponentChildren, JSX } from 'preact'
-import { kindNamed, shapeOf } from '#shared/kind-shapes.ts'
+import { POD_STATE_NAMES } from '#shared/drawing/pod-states.ts'
+import { kindNamed } from '#shared/kind-shapes.ts'
+import { shapeOfLabel } from '#shared/label-shapes.ts'
 import { ObjectCard as Card, type CardProps, type Tone } from '#shared/object-card.ts'
+import type { Language } from '../../platform/language.ts'
+import { ActorCircle } from '../../ui/cluster/ActorCircle.tsx'
 import { KindIcon } from '../../ui/cluster/KindIcon.tsx'
 import { InlineStatusIcon } from '../../ui/cluster/StatusIcon.tsx'
 import type { PodDisplayState } from '../../ui/cluster/scene.ts'
@@ -12,41 +16,45 @@ import './pictures.css'
 
 export type { Tone }
 
-/** It has the icon and the shape of the kind with which its heading begins, if there is one. */
+/** It has the icon and the shape of the kind with which its heading begins. Without such a kind, it is a record. */
 export function ObjectCard(props: CardProps): JSX.Element {
-  const kind = kindNamed(/^[A-Z]\w*/.exec(props.kind)?.[0] ?? '')
-  return <Card icon={kind && <KindIcon kind={kind} />} shape={shapeOf(kind)} {...props} />
+  const word = /^[A-Z]\w*/.exec(props.kind)?.[0] ?? ''
+  const kind = kindNamed(word)
+  const shape = shapeOfLabel(word)
+  const icon = shape?.icon ? <ActorCircle icon={shape.icon} /> : kind && <KindIcon kind={kind} />
+  return <Card icon={icon} shape={shape && shape.name !== 'record' ? `shape-${shape.name}` : undefined} {...props} />
 }
 
 const POD_TONES: Readonly<Partial<Record<PodDisplayState, Tone>>> = { unready: 'warning', failing: 'bad' }
 
-/** The colour of a Pod's status text. */
-export const toneOfPod = (health: PodDisplayState): Tone => POD_TONES[health] ?? 'neutral'
-
-interface PodStatusProps {
+export interface PodCondition {
   readonly health: PodDisplayState
+  /** As kubectl shows it. */
   readonly status: string
 }
 
-export const PodStatus = ({ health, status }: PodStatusProps) => (
-  <>
-    <InlineStatusIcon health={health} />
-    {status}
-  </>
-)
+/** The one word for the state of a Pod. A failure has kubectl's reason. */
+export const podStateText = ({ health, status }: PodCondition, language: Language): string =>
+  health === 'failing' ? status : POD_STATE_NAMES[language][health]
 
-export const PodObjectCard = ({
-  name,
-  health,
-  status,
-  children,
-}: PodStatusProps & { readonly name: string; readonly children?: ComponentChildren }) => (
+interface PodCardProps extends PodCondition {
+  readonly name: string
+  readonly language: Language
+  readonly children?: ComponentChildren
+}
+
+export const PodObjectCard = ({ name, health, status, language, children }: PodCardProps) => (
   <ObjectCard
     kind="Pod"
     name={name}
     shape={`shape-pod is-${health}`}
-    tone={toneOfPod(health)}
-    status={<PodStatus health={health} status={status} />}
+    tone={POD_TONES[health] ?? 'neutral'}
+    status={
+      <>
+        <InlineStatusIcon health={health} />
+        {podStateText({ health, status }, language)}
+      </>
+    }
   >
     {children}
   </ObjectCard>

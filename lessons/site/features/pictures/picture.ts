@@ -7,6 +7,7 @@
 import type { ComponentType } from 'preact'
 import type { History } from '#engine/cluster/history.ts'
 import type { World } from '#engine/cluster/world.ts'
+import type { ActListProps } from '#shared/drawing/acts/act-list.ts'
 import type { Language } from '../../platform/language.ts'
 import type { PictureOptionName } from './names.ts'
 
@@ -55,12 +56,16 @@ export interface ViewProps<Data> {
   readonly width: number
   /** Set only in a figure, which has its own controls: the index of the stage to draw. */
   readonly stage?: number
+  /** Set only in a figure with `show.actors`: those actors, and what they are doing. */
+  readonly cast?: ActListProps | undefined
 }
 
 export interface PictureView<Data> {
   readonly Graphic: ComponentType<ViewProps<Data>>
   /** The same information as a table or a list. */
   readonly Text: ComponentType<ViewProps<Data>>
+  /** `Graphic` draws the `cast` beside what it acts on. Otherwise a figure draws it above the picture. */
+  readonly placesActors?: boolean
   /** Further controls, placed next to the subject selector, also while there is no data. */
   readonly Controls?: ComponentType<ViewProps<Data | undefined>>
   /** Shown while there is no data. A diagram always has data. */

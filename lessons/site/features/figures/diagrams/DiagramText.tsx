@@ -8,24 +8,6 @@ export const DiagramText = ({ text, language }: { readonly text: Text; readonly 
   <InlineCode text={textIn(text, language)} />
 )
 
-interface CaptionProps {
-  readonly label: Text
-  readonly note: Text
-  readonly language: Language
-}
-
-/** The content of a labelled box. */
-export const Caption = ({ label, note, language }: CaptionProps): JSX.Element => (
-  <>
-    <b>
-      <DiagramText text={label} language={language} />
-    </b>
-    <span>
-      <DiagramText text={note} language={language} />
-    </span>
-  </>
-)
-
 /** Several texts on one line, such as a cell of a text twin. */
 export const joinedTexts = (language: Language, ...texts: readonly Text[]): string =>
   texts

@@ -1,7 +1,10 @@
 /** Shows the picture of a figure's cluster, as a graphic or as text. */
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { ActListProps } from '#shared/drawing/acts/act-list.ts'
+import { drawnActor } from '#shared/drawing/acts/drawn-actors.ts'
 import type { Language } from '../../../platform/language.ts'
+import { Actors } from '../../pictures/Actors.tsx'
 import type { PictureView } from '../../pictures/picture.ts'
 import type { Frame } from '../protocol.ts'
 
@@ -10,6 +13,8 @@ export interface FigurePictureProps {
   readonly language: Language
   /** Undefined until its code has loaded. */
   readonly view: PictureView<unknown> | undefined
+  /** The figure's actors, unless its board draws them. */
+  readonly cast?: ActListProps | undefined
   readonly asText?: boolean
   readonly minHeight?: number | undefined
 }
@@ -23,16 +28,26 @@ const ignore = (): void => undefined
 /** While it hydrates, Preact leaves the children of such an element alone, so the built frame stays in view. */
 const BUILT_FRAME = { dangerouslySetInnerHTML: { __html: '' } }
 
-function Content({ frame, language, view, asText, width }: FigurePictureProps & { readonly width: number }) {
+function Content({ frame, language, view, cast, asText, width }: FigurePictureProps & { readonly width: number }) {
   if (!view || !frame.picture) return <div key="built" {...BUILT_FRAME} />
   const { data, options, stage } = frame.picture
   const Body = asText ? view.Text : view.Graphic
+  const actors = cast && !view.placesActors ? cast.actors.map((shown) => drawnActor(cast.context, shown).box) : []
   return (
     <div key="live">
+      {actors.length > 0 && <Actors actors={actors} language={language} width={width} />}
       {data === undefined ? (
         <p class="picture-empty">{view.empty?.[language]}</p>
       ) : (
-        <Body data={data} language={language} options={options} setOptions={ignore} width={width} stage={stage} />
+        <Body
+          data={data}
+          language={language}
+          options={options}
+          setOptions={ignore}
+          width={width}
+          stage={stage}
+          cast={cast}
+        />
       )}
     </div>
   )

@@ -155,6 +155,7 @@ export function FigureView({ figure, language, player, pictureView, element = nu
               frame={frame}
               language={language}
               view={pictureView}
+              cast={showsBoard(figure) ? undefined : cast}
               minHeight={figure.show.picture?.height}
             />
           )}

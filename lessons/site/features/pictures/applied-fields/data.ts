@@ -42,6 +42,8 @@ export interface AppliedFields {
   readonly isServerSide: boolean
   /** Whether the latest command was given the file with `-f`. */
   readonly isSubmitted: boolean
+  /** Whether that command has created the object. */
+  readonly isNew: boolean
   readonly fields: readonly AppliedField[]
 }
 
@@ -106,7 +108,8 @@ export const pictureData: PictureData<AppliedFields> = (world, history, { subjec
   const lastApplied = lastAppliedOf(object)
   const live = new Map(leavesOf(object))
   const earlierWorld = worldBeforeCommand(world, history)
-  const earlierObject = liveObjectOf(earlierWorld, chosen.manifest) ?? object
+  const objectBefore = liveObjectOf(earlierWorld, chosen.manifest)
+  const earlierObject = objectBefore ?? object
   const earlierText = homeFiles(earlierWorld).get(chosen.name)
   const earlier = new Map(leavesOf(earlierObject))
   const earlierFile = earlierText === undefined ? file : new Map(leavesOf(documentOf(earlierText)))
@@ -121,6 +124,7 @@ export const pictureData: PictureData<AppliedFields> = (world, history, { subjec
       hasLastApplied: annotationOf(object) !== undefined && focus !== 'drift' && focus !== 'predict',
       isServerSide: entries.some(({ operation }) => operation === 'Apply'),
       isSubmitted: latestCommand(world, history)?.fact.line.includes(`-f ${chosen.name}`) ?? false,
+      isNew: objectBefore === undefined,
       fields: shownPaths(fields, file, lastApplied, live).map((path) => ({
         path: path.slice(1),
         file: file.get(path),

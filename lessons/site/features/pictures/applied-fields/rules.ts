@@ -5,7 +5,7 @@ import type { AppliedStrings } from './strings.ts'
 type RuleName = keyof AppliedStrings['rules']
 
 interface WriteRules {
-  readonly actor: keyof AppliedStrings['actors']
+  readonly actor: 'clientSide' | 'serverSide' | 'update'
   readonly names: readonly RuleName[]
   readonly ruleOf: (field: AppliedField) => RuleName | undefined
 }
@@ -32,12 +32,12 @@ function clientSideRule({ file, lastApplied, live, before }: AppliedField): Rule
   return live === undefined ? undefined : 'keep'
 }
 
-export function writeRulesOf({ fields, isServerSide, isSubmitted, hasLastApplied }: AppliedFields): WriteRules {
+export function writeRulesOf({ fields, isServerSide, hasLastApplied }: AppliedFields): WriteRules {
   if (fields.some(isVersion))
     return {
       actor: 'update',
       names: ['current', 'outdated', 'unversioned'],
-      ruleOf: isSubmitted ? updateRule : () => undefined,
+      ruleOf: updateRule,
     }
   if (isServerSide) {
     // One conflict keeps every other field from being written.

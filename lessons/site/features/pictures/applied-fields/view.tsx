@@ -1,7 +1,9 @@
 /** Draws a file, the last-applied annotation and the live object side by side, with a row for each field. */
 import { Table } from '#shared/table.ts'
+import { Actors } from '../Actors.tsx'
 import { ControllerBox } from '../ControllerBox.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
+import { fieldName, writersOf } from './actors.ts'
 import type { AppliedField, AppliedFields } from './data.ts'
 import { writeRulesOf } from './rules.ts'
 import { type AppliedStrings, STRINGS } from './strings.ts'
@@ -101,15 +103,15 @@ function Columns({ data, language }: ViewProps<AppliedFields>) {
   )
 }
 
-/** Where a few fields were chosen, each is named beside the rule that decides about it. */
-function Rules({ data, language, options }: ViewProps<AppliedFields>) {
+/** Where a few fields were chosen, the writers appear, and each applied field is named beside the rule that has decided about it. */
+function Rules({ data, language, options, width }: ViewProps<AppliedFields>) {
   if (!options.fields) return null
   const strings = STRINGS[language]
   const { actor, names, ruleOf } = writeRulesOf(data)
   const rules = names.map((name) => {
     const marks = data.fields
-      .filter((field) => ruleOf(field) === name)
-      .map(({ path }) => (actor === 'update' ? strings.applies : path.split('.').at(-1)))
+      .filter((field) => data.isSubmitted && !data.isNew && ruleOf(field) === name)
+      .map((field) => (actor === 'update' ? strings.applies : fieldName(field)))
     const isBad = name === 'conflict' || name === 'outdated' || name === 'unversioned'
     const { condition, action } = strings.rules[name]
     return {
@@ -122,7 +124,10 @@ function Rules({ data, language, options }: ViewProps<AppliedFields>) {
   })
   return (
     <div class="control-loop applied-rules">
-      <ControllerBox name={strings.actors[actor]} rules={rules} />
+      <ControllerBox
+        name={<Actors actors={writersOf(data, strings)} language={language} width={width} />}
+        rules={rules}
+      />
     </div>
   )
 }

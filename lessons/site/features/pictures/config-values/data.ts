@@ -35,6 +35,8 @@ export interface ConfigValue extends Use {
 
 export interface ConfigValues {
   readonly pod: string
+  /** Empty until the Pod is scheduled. */
+  readonly node: string
   readonly status: string
   readonly health: PodDisplayState
   readonly values: readonly ConfigValue[]
@@ -130,11 +132,11 @@ export const pictureData: PictureData<ConfigValues> = (world, _history, { subjec
     .toSorted((a, b) => Number(!!a.metadata.deletionTimestamp) - Number(!!b.metadata.deletionTimestamp))
   const pod = findPod(pods, subject, namespace) ?? pods[0]
   if (!pod) return { data: undefined }
-  const { status, health } = podView(pod)
+  const { node, status, health } = podView(pod)
   return {
     subject: keyOf(pod),
     subjects: pods.map((one) => ({ value: keyOf(one), label: labelOf(one) })),
-    data: { pod: labelOf(pod), status, health, values: valuesOf(world, pod) },
+    data: { pod: labelOf(pod), node, status, health, values: valuesOf(world, pod) },
   }
 }
 

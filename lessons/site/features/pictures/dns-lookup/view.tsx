@@ -55,6 +55,7 @@ function Servers({ data: { resolver, server, attempts }, stage, strings, focus }
         <div key={one} class={one === server ? '' : 'dns-unused'}>
           <ObjectCard
             kind={strings.servers.other}
+            shape="shape-program"
             name={strings.servers[one]}
             tone={one !== server ? 'neutral' : isSilent ? 'bad' : 'changed'}
             isMissing={one !== server}

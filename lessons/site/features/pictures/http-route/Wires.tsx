@@ -74,8 +74,7 @@ function wiresOf(scene: Scene): readonly Wire[] {
       isBroken: !isEndpoint,
     })),
   )
-  // A Gateway in a band is only as high as its title, which the wire must not cross.
-  return [toProxy, ...(layout.bands.length > 0 ? [] : [toJunction]), ...toRules, ...toServices, ...toPods]
+  return [toProxy, toJunction, ...toRules, ...toServices, ...toPods]
 }
 
 export const Wires = (scene: Scene) => (

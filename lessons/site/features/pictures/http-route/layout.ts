@@ -37,7 +37,10 @@ export interface Layout {
 
 const LINE = 16
 const CLIENT_HEIGHT = 54
-const TITLE_HEIGHT = 28
+/** Room for an actor whose message takes three lines. */
+const PROXY_HEIGHT = 68
+/** With the names of namespaces beside it, the proxy keeps to the left, so that its message has room. */
+const PROXY_X_IN_BAND = 36
 const TLS_HEIGHT = 48
 const SERVICE_HEIGHT = 38
 const POD_HEIGHT = 26
@@ -88,8 +91,9 @@ export function layoutOf(data: HttpRouting): Layout {
   // The names of the namespaces take the left edge.
   const area = hasBands ? { x: 61, width: 75 } : { x: 50, width: 97 }
   const proxyTop = CLIENT_HEIGHT + SHORT_WIRE + (isSecure ? 12 : 0)
-  const titleBottom = proxyTop + TITLE_HEIGHT
-  const junction = { x: area.x, y: titleBottom + (isSecure ? TLS_HEIGHT : 0) }
+  const titleBottom = proxyTop + PROXY_HEIGHT
+  const proxyX = hasBands ? PROXY_X_IN_BAND : area.x
+  const junction = { x: proxyX, y: titleBottom + (isSecure ? TLS_HEIGHT : 0) }
   const rulesTop = junction.y + (hasBands ? LONG_WIRE : SHORT_WIRE)
   // A rule has a line for its owner and one for each condition. The reason why it is ignored may need another.
   const spareLines = hasBands || showsWiring || rules.some(({ ignored }) => ignored) ? 1 : 0
@@ -103,10 +107,8 @@ export function layoutOf(data: HttpRouting): Layout {
   return {
     height,
     client: { x: 50, y: 0, width: 100, height: CLIENT_HEIGHT },
-    start: { x: area.x, y: CLIENT_HEIGHT },
-    proxy: hasBands
-      ? { ...area, y: proxyTop, height: junction.y - proxyTop }
-      : { x: 50, y: proxyTop, width: 100, height: rulesBottom + 8 - proxyTop },
+    start: { x: proxyX, y: CLIENT_HEIGHT },
+    proxy: { x: proxyX, width: 2 * (100 - proxyX), y: proxyTop, height: PROXY_HEIGHT },
     tls: isSecure ? row(2, { ...area, y: titleBottom - 2, height: TLS_HEIGHT }, 4, 46) : [],
     junction,
     rules: row(rules.length, { ...area, y: rulesTop, height: ruleHeight }, 1.5, 64),

@@ -1,18 +1,24 @@
 /** Draws how a request is routed, from top to bottom: the client, the proxy with its rules, the Services and their Pods. */
 
 import { Table } from '#shared/table.ts'
+import type { Language } from '../../../platform/language.ts'
 import { KindIcon } from '../../../ui/cluster/KindIcon.tsx'
 import { InlineStatusIcon } from '../../../ui/cluster/StatusIcon.tsx'
+import { Actors } from '../Actors.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { BackendPod } from './backends.ts'
 import type { HttpRouting } from './data.ts'
 import type { Box, Layout } from './layout.ts'
 import type { Condition } from './proxy.ts'
+import { proxyActor } from './proxy-actor.ts'
 import { isFailure, responseText, type Scene, sceneOf, serviceLabel } from './scene.ts'
 import { stageCount } from './stages.ts'
 import { type RouteStrings, STRINGS } from './strings.ts'
 import { Dots, WireLabels, Wires } from './Wires.tsx'
 import '../pictures.css'
+
+/** Until a script has measured it. */
+const USUAL_PROXY_WIDTH = 280
 
 const placed = ({ x, y, width, height }: Box) => ({ left: `${x - width / 2}%`, top: y, width: `${width}%`, height })
 
@@ -25,7 +31,7 @@ function Client({ data, layout, strings, trip, passed }: Scene) {
   const hasEnded = passed.includes('response')
   return (
     <div class="route-client" style={placed(layout.client)}>
-      <div class={hasEnded ? (isFailure(trip) ? 'tone-bad' : 'tone-good') : 'tone-neutral'}>
+      <div class={`shape-program ${hasEnded ? (isFailure(trip) ? 'tone-bad' : 'tone-good') : 'tone-neutral'}`}>
         <b>
           {data.isSecure ? 'https://' : 'http://'}
           <mark class="is-host">{data.host}</mark>
@@ -55,13 +61,14 @@ const nameIn = ({ bands }: Layout, namespace: string | undefined, label: string)
     ? label.replace(`${namespace}/`, '')
     : label
 
-function ProxyBox({ data, layout, strings, trip: { certificate, code } }: Scene) {
-  const isDown = code === undefined && !certificate
+/** Its circle stands where the requests arrive. */
+function ProxyActor({ language, ...scene }: Scene & { readonly language: Language }) {
+  const { data, layout } = scene
   const address = data.entry && `${data.entry.address}:${data.entry.port}`
   return (
-    <div class={`route-proxy${isDown ? ' is-down' : ''}`} style={placed(layout.proxy)}>
-      <b>{nameIn(layout, data.listener?.namespace, proxyTitle(data, strings))}</b>
+    <div class="route-proxy" style={placed(layout.proxy)}>
       <span>{data.showsWiring && data.className ? `class: ${data.className}` : address}</span>
+      <Actors actors={[proxyActor(scene)]} language={language} width={USUAL_PROXY_WIDTH} />
     </div>
   )
 }
@@ -74,7 +81,10 @@ function TlsCards({ data: { secret }, layout, strings, trip: { certificate }, pa
   return (
     <>
       {secret && (
-        <div class={`route-tls ${secret.exists ? 'tone-good' : 'tone-bad is-missing'}`} style={placed(secretBox)}>
+        <div
+          class={`route-tls shape-record ${secret.exists ? 'tone-good' : 'tone-bad is-missing'}`}
+          style={placed(secretBox)}
+        >
           <b>
             <KindIcon kind="Secret" />
             {`Secret ${secret.name}`}
@@ -110,7 +120,7 @@ function RuleCard({ data, layout, strings, trip, passed, index }: Scene & { read
   const isChosen = passed.includes('rule') && trip.rule === index
   return (
     <div
-      class={`route-rule${ignored ? ' is-ignored' : ''}${isChosen ? ' is-chosen' : ''}`}
+      class={`route-rule shape-record${ignored ? ' is-ignored' : ''}${isChosen ? ' is-chosen' : ''}`}
       style={placed(layout.rules[index]!)}
     >
       <small>
@@ -179,9 +189,9 @@ function Graphic({ data, language, stage = stageCount(data) - 1 }: ViewProps<Htt
     <>
       <div class="http-route" style={{ height: scene.layout.height }}>
         <Bands {...scene} />
-        <ProxyBox {...scene} />
         <Wires {...scene} />
         <Dots {...scene} />
+        <ProxyActor {...scene} language={language} />
         <Client {...scene} />
         <TlsCards {...scene} />
         <WireLabels {...scene} />

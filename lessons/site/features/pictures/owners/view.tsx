@@ -1,17 +1,20 @@
 /** Draws trees of owners from left to right, with an arrow for each owner reference. `Text` lists them as a table. */
+
+import { shortPodName } from '#shared/drawing/short-pod-name.ts'
 import { Table } from '#shared/table.ts'
+import type { Language } from '../../../platform/language.ts'
 import { ControllerBox } from '../ControllerBox.tsx'
-import { ObjectCard, PodObjectCard, type Tone } from '../ObjectCard.tsx'
+import { ObjectCard, PodObjectCard, podStateText, type Tone } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
 import type { CollectorRule, ObjectState, Owners, OwnerTree } from './data.ts'
-import { type OwnerStrings, STRINGS } from './strings.ts'
+import { STRINGS } from './strings.ts'
 import '../pictures.css'
 
 interface TreeProps {
   readonly tree: OwnerTree
   readonly parent?: OwnerTree | undefined
   readonly stage: number
-  readonly strings: OwnerStrings
+  readonly language: Language
   readonly noteOf?: (tree: OwnerTree) => string
 }
 
@@ -19,12 +22,11 @@ const MAX_DEPENDENTS = 8
 
 const toneOf = ({ phase }: ObjectState): Tone => (phase === 'terminating' ? 'warning' : 'neutral')
 
-const statusOf = ({ phase, status }: ObjectState, strings: OwnerStrings): string =>
-  phase === 'deleted' ? strings.deleted : phase === 'terminating' ? 'Terminating' : status
-
-/** A generated name repeats that of its owner. */
-const shortName = ({ name }: OwnerTree, parent: OwnerTree | undefined): string =>
-  parent?.kind === 'ReplicaSet' && name.startsWith(`${parent.name}-`) ? `…${name.slice(parent.name.length)}` : name
+function statusOf({ phase, status, health }: ObjectState, language: Language): string {
+  if (phase === 'deleted') return STRINGS[language].deleted
+  if (health) return podStateText({ health: phase === 'terminating' ? 'leaving' : health, status }, language)
+  return phase === 'terminating' ? 'Terminating' : status
+}
 
 const depthOf = (trees: readonly OwnerTree[]): number =>
   Math.max(0, ...trees.map(({ dependents }) => 1 + depthOf(dependents)))
@@ -46,12 +48,12 @@ function cardNote({ data, language, options, stage }: ViewProps<Owners>, { kind,
   return kind === 'Deployment' ? notes.deployment : kind === 'ReplicaSet' ? notes.replicaSet : ''
 }
 
-function Card({ tree, parent, stage, strings, noteOf }: TreeProps) {
+function Card({ tree, parent, stage, language, noteOf }: TreeProps) {
   const note = noteOf?.(tree)
   const state = tree.states[stage]!
   // The image tells the ReplicaSets of one Deployment apart.
   const showsImage = tree.kind === 'ReplicaSet' && (parent?.dependents.length ?? 0) > 1
-  const card = { name: shortName(tree, parent), status: statusOf(state, strings) }
+  const card = { name: tree.kind === 'Pod' ? shortPodName(tree.name) : tree.name, status: statusOf(state, language) }
   const details = (
     <>
       {showsImage && <span>{tree.image}</span>}
@@ -67,7 +69,7 @@ function Card({ tree, parent, stage, strings, noteOf }: TreeProps) {
   return (
     <div class={`owner-card is-${state.phase}`}>
       {state.health && !isDeleted ? (
-        <PodObjectCard {...card} health={state.phase === 'terminating' ? 'leaving' : state.health}>
+        <PodObjectCard {...card} language={language} health={state.phase === 'terminating' ? 'leaving' : state.health}>
           {details}
         </PodObjectCard>
       ) : (
@@ -80,7 +82,8 @@ function Card({ tree, parent, stage, strings, noteOf }: TreeProps) {
 }
 
 function Tree(props: TreeProps) {
-  const { tree, stage, strings } = props
+  const { tree, stage, language } = props
+  const strings = STRINGS[language]
   const { dependents } = tree
   const references = dependents.map(({ states }) => states[stage]!.reference)
   const arrow = (['dangling', 'valid', 'former'] as const).find((reference) => references.includes(reference)) ?? 'none'
@@ -134,13 +137,13 @@ function Graphic(props: ViewProps<Owners>) {
       {namespace && state && (
         <div class="object-kind">
           <span>{`Namespace ${namespace.name}`}</span>
-          <b>{statusOf(state, strings)}</b>
+          <b>{statusOf(state, language)}</b>
         </div>
       )}
       {state?.phase === 'terminating' && <div class="picture-note">{strings.notes.namespace}</div>}
       <div class="owner-trees" style={{ '--depth': Math.max(1, depthOf(trees)) }}>
         {trees.map((tree) => (
-          <Tree key={tree.uid} tree={tree} stage={stage} strings={strings} noteOf={(one) => cardNote(props, one)} />
+          <Tree key={tree.uid} tree={tree} stage={stage} language={language} noteOf={(one) => cardNote(props, one)} />
         ))}
       </div>
       {options.focus && <Collector {...props} />}
@@ -153,12 +156,13 @@ function Graphic(props: ViewProps<Owners>) {
   )
 }
 
-function rowsOf({ tree, parent, stage, strings }: TreeProps): readonly (readonly string[])[] {
+function rowsOf({ tree, parent, stage, language }: TreeProps): readonly (readonly string[])[] {
+  const strings = STRINGS[language]
   const state = tree.states[stage]!
   const owner = `${parent?.kind} ${parent?.name}`
   const owners = { none: '', former: '', valid: owner, dangling: strings.missingOwner(owner) }
-  const row = [`${tree.kind} ${tree.name}`, statusOf(state, strings), owners[state.reference], state.finalizers.join()]
-  const below = tree.dependents.flatMap((one) => rowsOf({ tree: one, parent: tree, stage, strings }))
+  const row = [`${tree.kind} ${tree.name}`, statusOf(state, language), owners[state.reference], state.finalizers.join()]
+  const below = tree.dependents.flatMap((one) => rowsOf({ tree: one, parent: tree, stage, language }))
   return state.phase === 'future' ? below : [row, ...below]
 }
 
@@ -166,7 +170,7 @@ function Text(props: ViewProps<Owners>) {
   const { data, language, options, stage = data.stages - 1 } = props
   const { trees, namespace } = data
   const strings = STRINGS[language]
-  const rows = (namespace ? [namespace, ...trees] : trees).flatMap((tree) => rowsOf({ tree, stage, strings }))
+  const rows = (namespace ? [namespace, ...trees] : trees).flatMap((tree) => rowsOf({ tree, stage, language }))
   return (
     <>
       <Table label={strings.title} columns={strings.columns} rows={rows} />

@@ -167,7 +167,7 @@ export function MapDrawing({ width, ...props }: DrawingProps & { readonly width:
     >
       {frames.map(({ node, ...box }) => (
         <g key={node.name}>
-          <rect class="shape-node" {...box} />
+          <rect class="shape-node" rx={10} {...box} />
           <KindGlyph kind="Node" x={box.x + 7} y={6} size={13} />
           <text x={box.x + 24} y={17}>
             <tspan class="shape-name">{node.name}</tspan>

@@ -43,7 +43,7 @@ const AreaBox = ({ area, strings }: { readonly area: Area; readonly strings: Rba
   <div class={`reach-area${area.isAllowed ? ' is-allowed' : ''}${area.namespace ? ' is-namespace' : ''}`}>
     <b>{titleOf(area, strings)}</b>
     {area.objects.map((name) => (
-      <ObjectCard key={name} kind={area.kind} name={name} />
+      <ObjectCard key={name} kind={area.kind} name={name} shape={undefined} />
     ))}
     <span>{area.isAllowed ? `✓ ${strings.visible}` : `✕ ${strings.forbidden}`}</span>
   </div>

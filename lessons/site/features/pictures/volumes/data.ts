@@ -22,6 +22,7 @@ export interface Consumer {
 export interface Claim {
   readonly name: string
   readonly size: string
+  readonly bytes: number
   /** Abbreviated, as in `RWO,ROX`. */
   readonly accessModes?: string
   /** Undefined if a Pod refers to a claim that does not exist. */
@@ -109,6 +110,7 @@ function latestMessage(store: Store, { metadata }: PersistentVolumeClaim): strin
 const claimOf = (store: Store, claim: PersistentVolumeClaim): Claim => ({
   name: labelOf(claim),
   size: String(claim.spec?.resources?.requests?.storage ?? ''),
+  bytes: amountOf(claim.spec?.resources?.requests?.storage),
   accessModes: accessModesText(claim.spec?.accessModes),
   phase: claim.metadata.deletionTimestamp ? 'Terminating' : (claim.status?.phase ?? 'Pending'),
   details: detailsOf(claim.spec?.resources?.requests?.storage, claim.spec?.accessModes),
@@ -197,6 +199,7 @@ export const pictureData: PictureData<Volumes> = (world, _history, { system, sub
         claim: {
           name: key.replace(/^default\//, ''),
           size: '',
+          bytes: 0,
           phase: undefined,
           details: '',
           storageClass: '',

@@ -1,19 +1,22 @@
-/** Draws volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. */
+/** Draws volumes as chains of cards: Pod, PersistentVolumeClaim, PersistentVolume and the storage behind it. A figure has `drawing.ts`. */
 
+import { ClusterDrawing } from '#shared/drawing/drawing.ts'
 import { Table } from '#shared/table.ts'
+import type { Language } from '../../../platform/language.ts'
 import { KindIcon } from '../../../ui/cluster/KindIcon.tsx'
-import { Arrow, ObjectCard, PodObjectCard } from '../ObjectCard.tsx'
+import { Arrow, ObjectCard, PodObjectCard, podStateText } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
-import { ClaimCard } from './ClaimCard.tsx'
-import type { Backing, Chain, Consumer, InlineVolume, Volumes } from './data.ts'
+import type { Backing, Chain, Claim, Consumer, InlineVolume, Volumes } from './data.ts'
+import { volumesDrawing } from './drawing.ts'
 import { STRINGS, type VolumeStrings } from './strings.ts'
-import { VolumeFigure } from './VolumeFigure.tsx'
 import { VolumeRules } from './VolumeRules.tsx'
 import { shortened, toneOf } from './wording.ts'
+import '../../../../shared/drawing/drawing.css'
 import '../pictures.css'
 
 interface Localized {
   readonly strings: VolumeStrings
+  readonly language: Language
 }
 
 const MAX_PODS = 3
@@ -30,11 +33,11 @@ const Lines = ({ lines }: { readonly lines: readonly (string | false | undefined
   </>
 )
 
-const Pods = ({ pods, strings }: Localized & { readonly pods: readonly Consumer[] }) => (
+const Pods = ({ pods, strings, language }: Localized & { readonly pods: readonly Consumer[] }) => (
   <div class="volume-pods">
     {pods.length === 0 && <ObjectCard kind="Pod" name={strings.noPod} isMissing />}
     {pods.slice(0, MAX_PODS).map((pod) => (
-      <PodObjectCard key={pod.name} name={pod.name} status={pod.status} health={pod.health}>
+      <PodObjectCard key={pod.name} name={pod.name} status={pod.status} health={pod.health} language={language}>
         <Lines lines={[placeOf(pod, strings), pod.mounts.join(', ')]} />
       </PodObjectCard>
     ))}
@@ -67,16 +70,24 @@ const BackingCards = ({ volume, strings }: Localized & { readonly volume: Backin
   </>
 )
 
-const ChainRow = ({ chain: { pods, claim, volume }, strings }: Localized & { readonly chain: Chain }) => (
+function ClaimCard({ claim, strings }: Localized & { readonly claim: Claim | undefined }) {
+  if (!claim) return <ObjectCard kind="PVC" name={strings.noClaim} isMissing />
+  if (!claim.phase) return <ObjectCard kind="PVC" name={claim.name} status={strings.notFound} tone="bad" isMissing />
+  return (
+    <ObjectCard kind="PVC" name={claim.name} status={claim.phase} tone={toneOf(claim.phase)}>
+      <Lines lines={[claim.details, claim.storageClass && strings.storageClass(claim.storageClass)]} />
+    </ObjectCard>
+  )
+}
+
+const ChainRow = ({ chain: { pods, claim, volume }, strings, language }: Localized & { readonly chain: Chain }) => (
   <div class={claim ? 'object-chain' : 'object-chain is-unclaimed'}>
-    <Pods pods={pods} strings={strings} />
+    <Pods pods={pods} strings={strings} language={language} />
     <Arrow isBroken={pods.length === 0 || !claim?.phase} />
-    <ClaimCard claim={claim} strings={strings}>
-      <Lines lines={[claim?.details, claim?.storageClass && strings.storageClass(claim.storageClass)]} />
-    </ClaimCard>
+    <ClaimCard claim={claim} strings={strings} language={language} />
     <Arrow isBroken={!claim || !volume} />
     {volume ? (
-      <BackingCards volume={volume} strings={strings} />
+      <BackingCards volume={volume} strings={strings} language={language} />
     ) : (
       <div class="volume-wide">
         <ObjectCard kind="PV" name={strings.noVolume} isMissing>
@@ -92,9 +103,9 @@ const nodesOf = (pods: readonly Consumer[]): readonly string[] => [...new Set(po
 const inlinePlace = ({ type, pods }: InlineVolume, strings: VolumeStrings): string =>
   whereOf(type, ON_NODE.has(type) ? nodesOf(pods) : [], strings)
 
-const InlineRow = ({ volume, strings }: Localized & { readonly volume: InlineVolume }) => (
+const InlineRow = ({ volume, strings, language }: Localized & { readonly volume: InlineVolume }) => (
   <div class="object-chain">
-    <Pods pods={volume.pods} strings={strings} />
+    <Pods pods={volume.pods} strings={strings} language={language} />
     <Arrow />
     <div class="volume-wide">
       <ObjectCard kind={strings.volume} icon={<KindIcon kind="Volume" />} name={volume.name}>
@@ -113,10 +124,20 @@ const Chains = ({ data, language }: ViewProps<Volumes>) => (
     class={`object-chains volume-chains${data.chains.length + data.inline.length > MAX_TALL_ROWS ? ' is-compact' : ''}`}
   >
     {data.chains.map((chain) => (
-      <ChainRow key={`${chain.claim?.name} ${chain.volume?.name}`} chain={chain} strings={STRINGS[language]} />
+      <ChainRow
+        key={`${chain.claim?.name} ${chain.volume?.name}`}
+        chain={chain}
+        strings={STRINGS[language]}
+        language={language}
+      />
     ))}
     {data.inline.map((volume) => (
-      <InlineRow key={`${volume.pods[0]!.name} ${volume.name}`} volume={volume} strings={STRINGS[language]} />
+      <InlineRow
+        key={`${volume.pods[0]!.name} ${volume.name}`}
+        volume={volume}
+        strings={STRINGS[language]}
+        language={language}
+      />
     ))}
   </div>
 )
@@ -126,7 +147,12 @@ const Graphic = (props: ViewProps<Volumes>) =>
     <Chains {...props} />
   ) : (
     <>
-      <VolumeFigure {...props} />
+      <ClusterDrawing
+        drawing={volumesDrawing(props)}
+        label={STRINGS[props.language].title}
+        language={props.language}
+        expectedWidth={props.width}
+      />
       <VolumeRules {...props} />
     </>
   )
@@ -135,8 +161,9 @@ function Text({ data, language }: ViewProps<Volumes>) {
   const strings = STRINGS[language]
   const join = (...parts: readonly string[]): string => parts.filter(Boolean).join(', ')
   const podsText = (pods: readonly Consumer[]): string =>
-    pods.map((pod) => `${pod.name} (${join(pod.status, placeOf(pod, strings), ...pod.mounts)})`).join('; ') ||
-    strings.noPod
+    pods
+      .map((pod) => `${pod.name} (${join(podStateText(pod, language), placeOf(pod, strings), ...pod.mounts)})`)
+      .join('; ') || strings.noPod
   const rows = [
     ...data.chains.map(({ pods, claim, volume }) => [
       podsText(pods),
@@ -172,6 +199,7 @@ function Text({ data, language }: ViewProps<Volumes>) {
 export const view: PictureView<Volumes> = {
   Graphic,
   Text,
+  placesActors: true,
   empty: {
     en: 'There are no volumes yet. Create a PersistentVolumeClaim, a PersistentVolume, or a Pod with a volume.',
     'zh-cn': '目前没有卷。请创建 PersistentVolumeClaim、PersistentVolume 或带有卷的 Pod。',

@@ -2,12 +2,15 @@
  * Draws each request as a track that runs through open gates, and ends at a closed one. Every part has a place along
  * the tracks and one across them, so that the styles can turn the whole drawing on a narrow screen.
  */
+
+import { shapeOfLabel } from '#shared/label-shapes.ts'
 import { Table } from '#shared/table.ts'
 import type { Language } from '../../../../platform/language.ts'
 import type { Tone } from '../../../pictures/ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../../../pictures/picture.ts'
 import { textIn } from '../../file/figure.ts'
-import { Caption, DiagramText, joinedTexts } from '../DiagramText.tsx'
+import { DiagramText, joinedTexts } from '../DiagramText.tsx'
+import { LabelledBox } from '../LabelledBox.tsx'
 import type { Crossing, Pipeline, PipelineGate, PipelineRequest, Verdict } from './data.ts'
 import '../../../pictures/pictures.css'
 import '../diagrams.css'
@@ -61,8 +64,13 @@ function Frames({ gates, language }: { readonly gates: readonly PipelineGate[]; 
   const frames = captions.map((caption, first) => {
     if (caption === '' || caption === captions[first - 1]) return null
     const end = captions.findIndex((other, index) => index > first && other !== caption)
+    const shape = shapeOfLabel(textIn(gates[first]!.within, 'en'))
     return (
-      <div key={first} class="pipeline-frame" style={placeOf(`${alongOf(first) - 1} / ${alongOf(end) - 1}`, 1)}>
+      <div
+        key={first}
+        class={`pipeline-frame${shape ? ` shape-${shape.name}` : ''}`}
+        style={placeOf(`${alongOf(first) - 1} / ${alongOf(end) - 1}`, 1)}
+      >
         <b>
           <DiagramText text={caption} language={language} />
         </b>
@@ -73,12 +81,14 @@ function Frames({ gates, language }: { readonly gates: readonly PipelineGate[]; 
 }
 
 const GateCard = ({ gate: { label, note, shape }, language, index }: PartProps & { readonly gate: PipelineGate }) => (
-  <div
-    class={`labelled-box pipeline-gate shape-${shape} tone-${note.is ?? 'neutral'}`}
+  <LabelledBox
+    label={label}
+    note={note.text}
+    language={language}
+    shape={shape === 'gate' ? undefined : shape}
+    class={`pipeline-gate tone-${note.is ?? 'neutral'}`}
     style={placeOf(alongOf(index), GATES_ACROSS)}
-  >
-    <Caption label={label} note={note.text} language={language} />
-  </div>
+  />
 )
 
 const Doors = ({ verdict, text, language, index, across }: PartProps & Crossing & { readonly across: number }) => (
@@ -95,9 +105,13 @@ function Track({ request, language, index }: PartProps & { readonly request: Pip
   const across = GATES_ACROSS + 1 + index
   return (
     <>
-      <div class={`labelled-box pipeline-request tone-${note.is ?? 'changed'}`} style={placeOf(1, across)}>
-        <Caption label={label} note={note.text} language={language} />
-      </div>
+      <LabelledBox
+        label={label}
+        note={note.text}
+        language={language}
+        class={`pipeline-request tone-${note.is ?? 'changed'}`}
+        style={placeOf(1, across)}
+      />
       {crossings.map((crossing, gate) => (
         <Doors key={gate} {...crossing} language={language} index={gate} across={across} />
       ))}

@@ -26,6 +26,7 @@ export interface StoreReader {
 }
 
 export interface StoreData {
+  readonly shape: StoreDefinition['shape']
   readonly label: Text
   readonly keys: readonly { readonly label: Text; readonly outside: boolean }[]
   /** The latest ones, oldest first. */
@@ -80,6 +81,7 @@ export function diagramData(run: FigureRun): StoreData {
   const copied =
     store.copy?.values?.map((value) => chosenCase(value, measures)) ?? (previous?.copy ?? revisions[0])?.values
   return {
+    shape: store.shape,
     label: filled(store.label, measures),
     keys: store.keys.map(({ label, outside }) => ({ label: filled(label, measures), outside })),
     revisions: revisions.slice(-MAX_REVISIONS),

@@ -1,8 +1,9 @@
-/** Draws a store as a cylinder with a row for each key and a column for each revision, and its readers below it. */
+/** Draws a store as a cylinder, or as cards, with a row for each key and a column for each revision, and its readers below it. */
 import { Table } from '#shared/table.ts'
 import type { Language } from '../../../../platform/language.ts'
 import type { PictureView, ViewProps } from '../../../pictures/picture.ts'
-import { Caption, DiagramText, joinedTexts } from '../DiagramText.tsx'
+import { DiagramText, joinedTexts } from '../DiagramText.tsx'
+import { LabelledBox } from '../LabelledBox.tsx'
 import type { Revision, StoreData, StoredValue, StoreReader } from './data.ts'
 import '../../../pictures/pictures.css'
 import '../diagrams.css'
@@ -33,9 +34,11 @@ interface ColumnProps {
   readonly column: number
   readonly age: 'past' | 'present' | 'copy'
   readonly language: Language
+  /** The first row whose values are records. */
+  readonly recordsFrom: number
 }
 
-const Column = ({ revision: { heading, values }, rows, column, age, language }: ColumnProps) => (
+const Column = ({ revision: { heading, values }, rows, column, age, language, recordsFrom }: ColumnProps) => (
   <>
     <b class={`store-heading is-${age}`} style={{ gridArea: `1 / ${column}` }}>
       <DiagramText text={heading} language={language} />
@@ -43,7 +46,7 @@ const Column = ({ revision: { heading, values }, rows, column, age, language }: 
     {values.slice(0, rows.length).map((value, key) => (
       <div
         key={key}
-        class={`labelled-box store-value is-${age} tone-${value.is ?? (value.isChanged ? 'changed' : 'neutral')}`}
+        class={`labelled-box store-value is-${age} tone-${value.is ?? (value.isChanged ? 'changed' : 'neutral')}${rows[key]! >= recordsFrom ? ' shape-record' : ''}`}
         data-changed={value.isChanged || undefined}
         data-absent={value.text === '' || undefined}
         style={{ gridArea: `${rows[key]} / ${column}` }}
@@ -60,11 +63,7 @@ const Reader = ({ label, asks, through, gets, language }: StoreReader & { readon
   <div class="store-reader">
     <div class="store-read">
       {through.text !== '' && (
-        <div class={`labelled-box tone-${through.is ?? 'changed'}`}>
-          <b>
-            <DiagramText text={through.text} language={language} />
-          </b>
-        </div>
+        <LabelledBox label={through.text} language={language} class={`tone-${through.is ?? 'changed'}`} />
       )}
       {asks.text !== '' && (
         <span>
@@ -72,9 +71,7 @@ const Reader = ({ label, asks, through, gets, language }: StoreReader & { readon
         </span>
       )}
     </div>
-    <div class={`labelled-box tone-${gets.is ?? 'neutral'}`}>
-      <Caption label={label} note={gets.text} language={language} />
-    </div>
+    <LabelledBox label={label} note={gets.text} language={language} class={`tone-${gets.is ?? 'neutral'}`} />
   </div>
 )
 
@@ -88,9 +85,12 @@ function Graphic({ data, language, width }: ViewProps<StoreData>) {
   const revisions = data.revisions.slice(-Math.max(1, room))
   const columns = Math.max(1, revisions.length + Number(hasNext))
   return (
-    <div class="store-picture">
+    <div class={`store-picture is-${data.shape}`}>
       <div class="store-grid" style={{ '--columns': String(columns) }}>
-        <div class="store-disk shape-disk" style={{ gridArea: `${lid} / 1 / ${end} / -1` }} />
+        <div
+          class={data.shape === 'disk' ? 'shape-disk' : 'store-panel'}
+          style={{ gridArea: `${lid} / 1 / ${end} / -1` }}
+        />
         <b class="store-label" style={{ gridArea: `${lid} / 1 / auto / -1` }}>
           <DiagramText text={label} language={language} />
         </b>
@@ -105,6 +105,7 @@ function Graphic({ data, language, width }: ViewProps<StoreData>) {
             revision={revision}
             rows={ofKeys}
             column={index + 2}
+            recordsFrom={data.shape === 'records' ? lid : end}
             age={revision === revisions.at(-1) ? 'present' : 'past'}
             language={language}
           />
@@ -121,7 +122,9 @@ function Graphic({ data, language, width }: ViewProps<StoreData>) {
           </div>
         )}
         {copy && <div class="store-copy" style={{ gridArea: `1 / ${columns + 2} / ${end}` }} />}
-        {copy && <Column revision={copy} rows={ofKeys} column={columns + 2} age="copy" language={language} />}
+        {copy && (
+          <Column revision={copy} rows={ofKeys} column={columns + 2} recordsFrom={end} age="copy" language={language} />
+        )}
       </div>
       <div class="store-readers">
         {readers.map((reader, index) => (
