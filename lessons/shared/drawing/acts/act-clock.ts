@@ -38,12 +38,13 @@ export function ActClock({ language, activity, origin, input, onPrevious, onNext
       icon(name),
     )
   const elapsed = Math.max(0, activity.now - origin)
-  // The acts of a chain are milliseconds apart, and the clock would seem to stand still.
-  const isPrecise = activity.isActing && elapsed < 1000
+  // The acts of a chain are milliseconds apart, so the clock shows the exact time of each, or it would seem to stand still.
+  const actAt = activity.isActing ? activity.steps.at(-1)?.acts[0]?.at : undefined
+  const isPrecise = actAt !== undefined && elapsed < 1000
   return el(
     'div.act-clock',
     icon('clock'),
-    el('b', stopwatchText(elapsed, isPrecise)),
+    el('b', stopwatchText(isPrecise ? Math.max(0, actAt - origin) : elapsed, isPrecise)),
     ' ',
     el('span', input === undefined ? strings.beforeInput : strings.after(input)),
     stepper('previous', onPrevious),

@@ -21,10 +21,15 @@ export function stepText({ context, actors }: ActListProps, step: ActStep): stri
   return sentences.join('; ')
 }
 
-export const ActList = (props: ActListProps): ComponentChildren =>
+/** With `isAnnounced`, a screen reader says each new act. */
+export const ActList = (props: ActListProps & { readonly isAnnounced?: boolean }): ComponentChildren =>
   h(
     'ol',
-    { class: 'act-list', 'aria-label': ACT_STRINGS[props.context.language].list },
+    {
+      class: 'act-list',
+      'aria-live': props.isAnnounced ? 'polite' : 'off',
+      'aria-label': ACT_STRINGS[props.context.language].list,
+    },
     props.context.activity.steps.map((step) =>
       h('li', { key: step.number, value: step.number }, stepText(props, step)),
     ),

@@ -53,9 +53,16 @@ export function withCues<Scene>(playback: Playback<Scene>, added: readonly Cue<S
   return { ...playback, cues: [...pastActs, ...cues.slice(position), ...added], position: pastActs.length }
 }
 
-/** The position of the act before the present cue, or -1. */
-export const previousAct = ({ cues, position }: Playback<unknown>): number =>
-  cues.findLastIndex(({ isAct }, index) => isAct && index < position)
+/**
+ * The position of the act before the one that the reader sees, or -1. An act stays in view for a while after its own cue, and
+ * `showsAct` tells whether that is so in a scene.
+ */
+export function previousAct<Scene>({ cues, position }: Playback<Scene>, showsAct: (scene: Scene) => boolean): number {
+  const actBefore = (limit: number): number => cues.findLastIndex(({ isAct }, index) => isAct && index < limit)
+  const present = cues[position]
+  const isLingering = present !== undefined && !present.isAct && showsAct(present.scene)
+  return actBefore(isLingering ? actBefore(position) : position)
+}
 
 /** The position of the next act that is already known, or -1. */
 export const nextAct = ({ cues, position }: Playback<unknown>): number =>

@@ -26,7 +26,11 @@ export interface PlaybackControls<Scene> {
   readonly toNextAct: (() => void) | undefined
 }
 
-export function usePlayback<Scene>(isPlaying: boolean): PlaybackControls<Scene> {
+/** `showsAct` tells whether a scene that follows an act still shows that act. */
+export function usePlayback<Scene>(
+  isPlaying: boolean,
+  showsAct: (scene: Scene) => boolean = () => false,
+): PlaybackControls<Scene> {
   const [playback, setPlayback] = useState<Playback<Scene>>(NO_PLAYBACK)
   useEffect(() => {
     if (!isPlaying || !isBehind(playback)) return undefined
@@ -45,7 +49,7 @@ export function usePlayback<Scene>(isPlaying: boolean): PlaybackControls<Scene> 
       return startsOver || !isBehind(last) ? advanced(added, performance.now()) : added
     })
   }
-  const stepperTo = (find: typeof nextAct): (() => void) | undefined => {
+  const stepperTo = (find: (from: Playback<Scene>) => number): (() => void) | undefined => {
     if (find(playback) < 0) return undefined
     return () => setPlayback((last) => (find(last) < 0 ? last : movedTo(last, find(last), performance.now())))
   }
@@ -53,7 +57,7 @@ export function usePlayback<Scene>(isPlaying: boolean): PlaybackControls<Scene> 
     cue: playback.cues[playback.position],
     isBehind: isBehind(playback),
     add,
-    toPreviousAct: stepperTo(previousAct),
+    toPreviousAct: stepperTo((from) => previousAct(from, showsAct)),
     toNextAct: stepperTo(nextAct),
   }
 }

@@ -166,11 +166,12 @@ export function FigureView({ figure, language, player, pictureView, element = nu
           <Counters {...props} />
           <Controls {...props} />
           <Code {...props} />
-          {cast && <ActList {...cast} />}
           <Results {...props} />
         </div>
       </div>
       <Footer {...props} />
+      {/* It grows, so it stands below all controls. A figure that plays by itself does not interrupt a screen reader. */}
+      {cast && <ActList {...cast} isAnnounced={frame.measures.after !== 'start' || state === 'paused'} />}
     </fieldset>
   )
 }

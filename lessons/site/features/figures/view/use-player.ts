@@ -30,9 +30,9 @@ export interface Player {
   readonly openInTerminal: () => void
 }
 
-function stateOf(frame: Frame | undefined, isPlaying: boolean | undefined): PlayerState {
+function stateOf(frame: Frame | undefined, isPlaying: boolean, isBehind: boolean): PlayerState {
   if (!frame) return isPlaying ? 'loading' : 'still'
-  if (frame.isFinished) return 'finished'
+  if (frame.isFinished && !isBehind) return 'finished'
   return isPlaying ? 'live' : 'paused'
 }
 
@@ -89,7 +89,7 @@ export function usePlayer(
   const [hasInput, setHasInput] = useState(false)
   const isPlaying = Boolean(playing)
   const isSeen = useIsSeen(element)
-  const playback = usePlayback<Frame>(isSeen && isPlaying)
+  const playback = usePlayback<Frame>(isSeen && isPlaying, ({ activity }) => activity?.isActing === true)
   const onFrame = (frame: Frame, from: FrameSource): void => {
     setSource(from)
     playback.add(frame.moments ?? [], frame, frame.followsInput)
@@ -103,7 +103,7 @@ export function usePlayer(
 
   const frame = playback.cue?.scene
   const validFrame = hasInput && source !== 'engine' ? undefined : frame
-  const state = error === undefined ? stateOf(validFrame, isPlaying) : 'broken'
+  const state = error === undefined ? stateOf(validFrame, isPlaying, playback.isBehind) : 'broken'
   useAutoplay(element, () => setPlaying((chosen) => chosen ?? true))
   // Simulated time stands still while the reader is shown the acts of one tick.
   useTicks(isSeen && !playback.isBehind, state, () => send({ type: 'tick' }))
