@@ -4,6 +4,7 @@ import { InlineCode } from '../../../ui/InlineCode.tsx'
 import { measureIs } from '../file/conditions.ts'
 import type { Counter } from '../file/figure.ts'
 import type { Measures } from '../protocol.ts'
+import { labelAfter } from './counter-label.ts'
 import { counterText, type ViewProps } from './wording.ts'
 
 const classOf = ({ measure, badIf }: Counter, measures: Measures): string | undefined =>
@@ -13,11 +14,14 @@ export function Counters(props: ViewProps): JSX.Element {
   const { figure, frame, translate } = props
   return (
     <div class="live-counters">
-      {figure.counters.map((counter) => (
-        <span key={counter.measure} data-measure={counter.measure} class={classOf(counter, frame.measures)}>
-          <b>{counterText(props, counter, frame.measures)}</b> <small>{translate(counter.label)}</small>
-        </span>
-      ))}
+      {figure.counters.map((counter) => {
+        const value = counterText(props, counter, frame.measures)
+        return (
+          <span key={counter.measure} data-measure={counter.measure} class={classOf(counter, frame.measures)}>
+            <b>{value}</b> <small>{labelAfter(value, translate(counter.label))}</small>
+          </span>
+        )
+      })}
     </div>
   )
 }
