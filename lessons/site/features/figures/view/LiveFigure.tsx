@@ -4,6 +4,7 @@ import { useRef } from 'preact/hooks'
 import type { Language } from '../../../platform/language.ts'
 import type { Figure } from '../file/figure.ts'
 import type { Frame } from '../protocol.ts'
+import { useTerms } from '../terms/use-terms.ts'
 import { FigureView } from './FigureView.tsx'
 import { usePictureView } from './use-picture-view.ts'
 import { usePlayer } from './use-player.ts'
@@ -23,6 +24,7 @@ export function LiveFigure({ figure, still, language, openingUrl }: LiveFigurePr
   const element = useRef<HTMLFieldSetElement>(null)
   const player = usePlayer(figure, still, language, element, openingUrl)
   const { view, error = player.error } = usePictureView(figure)
+  useTerms(element, `${player.frame.narration} ${view !== undefined}`)
   return (
     <FigureView
       figure={figure}
