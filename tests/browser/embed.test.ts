@@ -141,7 +141,7 @@ test("a page embeds a figure of the course and a teacher's own, and each takes i
   await own.getByText('3 ready Pods').waitFor()
   const frameBox = await page.locator('#own iframe').boundingBox()
   expect(frameBox!.height).toBe(Math.ceil((await own.locator('.live').boundingBox())!.height))
-  await (await frameOf(page, 'course')).getByRole('button', { name: '滚动更新' }).waitFor()
+  await (await frameOf(page, 'course')).getByRole('button', { name: '更新网店' }).waitFor()
   await page.screenshot({ path: join(SCREENSHOT_DIR, 'embed-figures.png') })
   await page.close()
 })

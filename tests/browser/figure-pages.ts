@@ -7,7 +7,7 @@ import { HYDRATED } from './site.ts'
 /** `lessons/01-pods/probes/figures/a.yaml` → `pods/probes/` */
 const pageOf = (file: string): string => `${pageIdOf(file.replace(/\/figures\/.*$/, ''))}/`
 
-/** The figure in `lessons/pages/` is on no page. `embed.test.ts` embeds it. */
+/** The figure in `lessons/pages/` is on the home page, which `home.test.ts` tests. */
 const lessonFigures = figureFiles().filter((file) => !file.startsWith('lessons/pages/'))
 
 export const FIGURE_PAGES: readonly string[] = [...new Set(lessonFigures.map(pageOf))]

@@ -1,6 +1,7 @@
-/** Browser tests for the home page: its promise and its curriculum. */
-import type { Page } from 'playwright-core'
+/** Browser tests for the home page: its figure, its promise and its curriculum. */
+import type { Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { visitFigure } from './figure-pages.ts'
 import { HYDRATED, type Site, seriousViolations, startSite } from './site.ts'
 
 let site: Site
@@ -15,50 +16,74 @@ afterAll(() => site.close())
 
 const GAME = `${HYDRATED} .promise-game`
 
-const bottomOf = (page: Page): Promise<number> =>
-  page.locator('.promise-game').evaluate((game) => game.getBoundingClientRect().bottom + scrollY)
+const FIGURE = '[data-figure=self-healing]'
 
-test('two crashes break the promise on the first screen, and then the search does, and a link leads to its lesson', async () => {
-  const { page, complaints } = await site.open('/', { width: 1366, height: 768 })
-  const game = page.locator(GAME)
-  for (const name of [/web A/, /web B/]) {
-    await game.locator('[data-kind=Pod]').and(game.getByRole('button', { name })).click()
-    await game.getByRole('menuitem', { name: 'Crash' }).click()
-  }
-  await game.getByText('You broke it.').waitFor()
-  await game.locator('[data-kind=Client][data-tone=bad]').waitFor()
-  expect(await bottomOf(page)).toBeLessThanOrEqual(768)
-  await game.getByRole('button', { name: 'Let the search try' }).click()
-  const link = game.getByRole('link', { name: 'Learn to repair it' })
-  await link.waitFor()
-  expect(await bottomOf(page)).toBeLessThanOrEqual(768)
+test.each([
+  ['/', 'Delete a Pod', /Controller: .*creates web D/],
+  ['/zh-cn/', '删除 Pod', /控制器.*创建 web D/],
+])('%s opens with a figure in which a controller replaces a Pod', async (path, button, act) => {
+  const { page, complaints } = await site.open(path, { width: 1366, height: 768 })
+  const figure = page.locator(FIGURE)
+  const { y, height } = (await figure.boundingBox())!
+  expect(y + height).toBeLessThanOrEqual(768)
+  expect(await page.locator('.hero').textContent()).not.toMatch(/fault|search|PodDisruptionBudget|故障|搜索/)
+  await visitFigure(figure)
+  await figure.getByRole('button', { name: button, exact: true }).click()
+  await figure.locator('.act-list li', { hasText: act }).waitFor({ state: 'attached' })
   expect(await seriousViolations(page)).toEqual([])
-  await link.click()
-  await page.locator('.promise', { hasText: 'The shop stays open during maintenance' }).waitFor()
   expect(complaints).toEqual([])
 })
 
-test('on a phone the promise fits the screen, and the engine loads only when the reader turns to it', async () => {
-  const { page, complaints } = await site.open('/zh-cn/', { width: 390, height: 750 })
-  const game = page.locator(GAME)
-  expect((await game.boundingBox()).height).toBeLessThan(700)
+async function visitPromise(page: Page): Promise<Locator> {
+  await page.locator('.promise-game').scrollIntoViewIfNeeded()
+  await page.locator(GAME).waitFor()
+  return page.locator(GAME)
+}
+
+test('a frozen server breaks the promise, and then the search does, and a link leads to its lesson on the core path', async () => {
+  const { page, complaints } = await site.open('/', { width: 1366, height: 768 })
+  const game = await visitPromise(page)
+  const { height } = (await game.boundingBox())!
+  await game.locator('.drawing [aria-haspopup]').click()
+  await game.getByRole('menuitem', { name: 'Freeze' }).click()
+  await game.getByText('You broke it.').waitFor()
+  await game.getByRole('button', { name: 'Let the search try' }).click()
+  const link = game.getByRole('link', { name: 'Learn to repair it' })
+  await link.waitFor()
+  expect((await game.boundingBox())!.height).toBe(height)
+  expect(await seriousViolations(page)).toEqual([])
+  await link.click()
+  await page.locator('.promise', { hasText: 'The shop is back within two minutes' }).waitFor()
+  await page.getByRole('link', { name: /^The core path: \d+ of \d+$/ }).waitFor()
+  expect(complaints).toEqual([])
+})
+
+test('on a phone the figure and the promise each fit the screen, and the engine loads only when it is needed', async () => {
+  const { page, complaints } = await site.open('/favicon.svg', { width: 390, height: 750 })
+  // The figure then waits for the reader, and does not ask for the engine at the end of its recorded opening.
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.goto(`${site.address}zh-cn/`)
+  expect((await page.locator(FIGURE).boundingBox())!.height).toBeLessThan(700)
+  const game = await visitPromise(page)
+  expect((await game.boundingBox())!.height).toBeLessThan(700)
   await page.waitForLoadState('networkidle')
   expect(page.workers()).toEqual([])
-  await game.locator('button[data-kind=Node]').first().press('Enter')
-  await game.getByRole('menuitem').press('Enter')
+  await game.locator('.drawing [aria-haspopup]').press('Enter')
+  await game.getByRole('menuitem').first().press('Enter')
   await game.locator('.player-mark.is-fault').waitFor()
   expect(await seriousViolations(page)).toEqual([])
   const size = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight])
   expect(size[0]).toBe(390)
-  expect(size[1]).toBeLessThan(3750)
+  expect(size[1]).toBeLessThan(3950)
   expect(complaints).toEqual([])
 })
 
-test('the cluster of the promise is drawn while no script has loaded', async () => {
+test('the clusters of the figure and of the promise are drawn while no script has loaded', async () => {
   const { page } = await site.open('/favicon.svg')
   await page.route('**/*.js', (route) => route.abort())
   await page.goto(site.address)
-  expect(await page.locator('.promise-game [data-kind=Pod]:visible').count()).toBe(2)
+  expect(await page.locator(`${FIGURE} [data-kind=Pod]:visible`).count()).toBe(3)
+  expect(await page.locator('.promise-game [data-kind=Pod]:visible').count()).toBe(1)
 })
 
 test('the home page, the next lesson and the progress follow the chosen path', async () => {

@@ -1,8 +1,8 @@
 apiVersion: kubefold/v1
 kind: Figure
-title: { en: A live cluster, zh-cn: 运行中的集群 }
+title: { en: A shop that repairs itself, zh-cn: 会自我修复的网店 }
 cluster: { nodes: 3 }
-clients: [{ service: web }]
+clients: [{ service: web, label: { en: Customers, zh-cn: 顾客 } }]
 buttons:
   - name: delete
     label: { en: Delete a Pod, zh-cn: 删除 Pod }
@@ -15,58 +15,62 @@ buttons:
       label: { en: Reconnect it, zh-cn: 重连节点 }
       steps: [reconnect: all]
   - name: rollout
-    label: { en: Start a rollout, zh-cn: 滚动更新 }
+    label: { en: Update the shop, zh-cn: 更新网店 }
     steps: [kubectl set image deploy/web nginx=nginx:1.28]
     undo:
-      label: { en: Roll back, zh-cn: 回滚 }
+      label: { en: Undo the update, zh-cn: 撤销更新 }
       steps: [kubectl rollout undo deploy/web]
 counters:
-  - { measure: served, label: { en: requests served, zh-cn: 成功的请求 } }
-  - { measure: failed, label: { en: failed, zh-cn: 失败的请求 }, badIf: ">0" }
-  - { measure: recovery, label: { en: time to recover, zh-cn: 恢复用时 }, unit: { en: s, zh-cn: 秒 } }
-show: { pods: [version], rows: 2 }
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
+show:
+  actors:
+    - node-controller
+    - { name: replicaset-controller, label: { en: Controller, zh-cn: 控制器 } }
+  rows: 2
+  timeline: false
+  code: false
 narration:
   - when: { nodesLost: 1, nodesNotReady: 0 }
     speed: 8
     text:
-      en: Requests sent to that node fail, because Kubernetes waits 50 seconds for a heartbeat before it reacts.
-      zh-cn: 发往该节点的请求会失败，因为 Kubernetes 要连续 50 秒收不到心跳才会采取措施。
+      en: Requests to that machine fail. Kubernetes reacts once it has heard nothing from it for 50 seconds.
+      zh-cn: 发往那台机器的请求会失败。连续 50 秒收不到它的消息，Kubernetes 才会采取措施。
   - when: { podsLost: ">0" }
     speed: 40
     text:
-      en: The node is NotReady, so its Pods get no requests. Kubernetes waits five minutes before it replaces them.
-      zh-cn: 节点已变为未就绪（NotReady），其上的 Pod 不再收到请求。Kubernetes 等待五分钟后才会替换它们。
+      en: The silent machine gets no more requests. Kubernetes waits five minutes before it replaces its Pods.
+      zh-cn: 失联的机器不再收到请求。Kubernetes 等待五分钟后，才会替换它上面的 Pod。
   - when: { versions: 2 }
     text:
-      en: The Deployment starts one new Pod at a time, and stops an old Pod when the new one is ready.
-      zh-cn: Deployment 每次启动一个新 Pod，等它就绪后再停止一个旧 Pod。
+      en: The controller counts each version separately. It adds one new Pod at a time, and then deletes an old one.
+      zh-cn: 控制器分别清点每个版本的 Pod：每次先添加一个新的，再删除一个旧的。
   - when: { after: cut.undo, terminating: ">0" }
     text:
-      en: The node reports to the cluster again, and stops any Pods that were deleted.
-      zh-cn: 节点恢复向集群上报状态，并停止已被删除的 Pod。
+      en: The machine reports again, and stops the Pods that were replaced while it was away.
+      zh-cn: 机器恢复了联系，并停止失联期间已被替换的 Pod。
   - when: { ready: "<3" }
     text:
-      en: Fewer than three Pods are ready. A replacement gets requests once it passes its health check.
-      zh-cn: 就绪的 Pod 不足三个。替代的 Pod 通过健康检查后才会收到请求。
+      en: A copy is missing. The controller, a program that counts the Pods, replaces it without being asked.
+      zh-cn: 少了一个副本。控制器是负责清点 Pod 的程序，它会自动补上一个。
   - when: { nodesLost: 1 }
     text:
-      en: Three Pods are ready on the other nodes. Reconnect the node to let it catch up.
-      zh-cn: 三个 Pod 已在其他节点上就绪。重连该节点，让它同步最新状态。
+      en: Three Pods are ready on the other machines, and nobody had to get out of bed.
+      zh-cn: 三个 Pod 已在其他机器上就绪，谁也不用半夜起床。
   - when: { after: delete }
     text:
-      en: Kubernetes counted two Pods, so it started a third, and the Service sends requests to three Pods again.
-      zh-cn: Kubernetes 发现只剩两个 Pod，于是又启动了一个，Service 重新把请求分发给三个 Pod。
+      en: The new Pod is ready, and the Service sends requests to three Pods again.
+      zh-cn: 新的 Pod 已经就绪，Service 重新把请求分发给三个 Pod。
   - when: { after: cut.undo }
     text:
-      en: The node is Ready and can take new Pods, but Kubernetes does not move running Pods to it.
-      zh-cn: 节点已处于 Ready 状态，可以接收新的 Pod，但 Kubernetes 不会把运行中的 Pod 迁移过来。
+      en: The machine is back and can take new Pods, but Kubernetes does not move running Pods to it.
+      zh-cn: 机器恢复了，可以接收新的 Pod，但 Kubernetes 不会把运行中的 Pod 迁移过来。
   - when: { after: rollout* }
     text:
-      en: "The rollout is complete: all three Pods run the same version."
-      zh-cn: 滚动更新已完成：三个 Pod 都在运行同一个版本。
+      en: The shop stayed open, and all three Pods run the same version.
+      zh-cn: 网店一直在营业，现在三个 Pod 都运行着同一个版本。
   - text:
-      en: Three copies of an app (Pods) run on machines (nodes) behind one address (a Service). Break something.
-      zh-cn: 应用的三个副本（Pod）运行在机器（节点）上，共用一个地址（Service）。制造一个故障试试。
+      en: Three copies of a shop (Pods) run on three machines (nodes), behind one address (a Service). Break something.
+      zh-cn: 网店的三个副本（Pod）运行在三台机器（节点）上，共用一个地址（Service）。试着弄坏点什么。
 claims:
   - says: the Service sends requests to three Pods again
     steps:
@@ -75,7 +79,7 @@ claims:
       - expect: { ready: 2 }
       - until: { endpoints: 3 }
       - expect: { failed: 0, served: ">10" }
-  - says: Kubernetes waits five minutes before it replaces them
+  - says: Kubernetes waits five minutes before it replaces its Pods
     steps:
       - press: cut
       - until: { nodesNotReady: 1 }

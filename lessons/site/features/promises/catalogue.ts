@@ -11,8 +11,8 @@ export const promiseFoldersOf = (chapter: string): readonly string[] =>
 
 const allFolders = lazy(() => promiseFoldersOf('*'))
 
-/** The folder of the promise that opens the home page. */
-export const HOME_PROMISE = normalize('lessons/05-scheduling/priority-and-disruption/promises/open-during-maintenance')
+/** The folder of the promise on the home page. Its lesson is on the core path, because the page links to it. */
+export const HOME_PROMISE = normalize('lessons/01-pods/probes/promises/stuck-server')
 
 export const lessonOfPromise = (folder: string): string => pageIdOf(folder.split(sep).slice(1, 3).join('/'))
 

@@ -1,4 +1,4 @@
-/** The promise that opens the home page. Its repair is left to its lesson. */
+/** The promise on the home page. Its repair is left to its lesson. */
 import type { JSX } from 'preact'
 import { Game, type GameProps } from '../../features/promises/Game.tsx'
 

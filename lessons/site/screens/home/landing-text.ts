@@ -25,7 +25,7 @@ export type FeaturedFigure = (typeof FEATURED_FIGURES)[number]
 const EN = {
   title: 'Learn Kubernetes on a cluster in your browser',
   lead: ({ lessons }: Counts) =>
-    `Go from your first Pod to your own application in a weekend, on a simulated cluster that you can break, fix and rewind. There are ${lessons} lessons in all, if you want to go deeper.`,
+    `Kubernetes keeps your app running on a group of machines, called a cluster. Learn it in a weekend, on a simulated one that you can break, fix and rewind. There are ${lessons} lessons in all, if you want to go deeper.`,
   note: 'You need no account and install nothing.',
   start: 'Start learning',
   continue: 'Continue: ',
@@ -53,6 +53,9 @@ const EN = {
       links: { skills: 'Practise' },
     },
   ],
+  challenge: 'Can you close the shop?',
+  challengeText:
+    'Some lessons end with a promise, such as this one. Try to break it: click a part of the picture, and choose what goes wrong. Then let the computer search for a way, and learn what prevents it.',
   repair: 'Learn to repair it',
   featured: 'Begin with a question',
   questions: {
@@ -91,7 +94,7 @@ const EN = {
 const ZH_CN: typeof EN = {
   title: '在浏览器里动手学 Kubernetes',
   lead: ({ lessons }) =>
-    `用一个周末，从第一个 Pod 学到运行你自己的应用。你可以在模拟集群上制造故障、动手修复，还能回退重来。想继续深入，全部课程共有 ${lessons} 课。`,
+    `Kubernetes 让你的应用在一组机器（称为集群）上持续运行。用一个周末，在模拟集群上学会它：你可以弄坏它、修好它，还能回退重来。想继续深入，全部课程共有 ${lessons} 课。`,
   note: '无需账号，无需安装。',
   start: '从第一课开始',
   continue: '继续学习：',
@@ -119,6 +122,9 @@ const ZH_CN: typeof EN = {
       links: { skills: '去练习' },
     },
   ],
+  challenge: '你能让茶店停业吗？',
+  challengeText:
+    '有些课以一项承诺结尾，比如这一项。尝试打破它：点击图中的某个部分，选择让它出什么问题。然后让计算机去搜索打破它的办法，再学习如何防止。',
   repair: '学习如何修复',
   featured: '从一个问题开始',
   questions: {
