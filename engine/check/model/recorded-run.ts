@@ -5,6 +5,7 @@
 import type { Language } from '../../diagnosis/text/cause-text.ts'
 import type { FaultKind } from '../../search/faults/catalogue.ts'
 import type { Millis } from '../../std/time.ts'
+import type { RunActivity } from './run-activity.ts'
 import type { RunFrames } from './run-frames.ts'
 
 /** Plain text in every language of the course. Backticks mark code, and nothing else is markup. */
@@ -97,6 +98,8 @@ export interface RecordedRun {
   readonly properties: readonly PropertyTrack[]
   readonly markers: readonly Marker[]
   readonly moments: readonly Moment[]
+  /** Absent if the run was put together from samples, and not watched fact by fact. */
+  readonly activity?: RunActivity
   /** Why a property broke, in terms of what a person can change. */
   readonly cause?: Sentence
   /** The gist of a `cause` that is too long to stand under a title. */

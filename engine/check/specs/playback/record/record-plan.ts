@@ -19,6 +19,7 @@ import { watchRun } from '../../verdicts/metrics/run-watch.ts'
 import { propertyTitle } from '../properties/title.ts'
 import { withoutCel } from '../story/plain-words.ts'
 import { tellStory } from '../story/story.ts'
+import { watchActivity } from './activity.ts'
 import { watchMarkers } from './markers.ts'
 import { framedMoments } from './moments.ts'
 import { stepsOfPlan } from './plan-steps.ts'
@@ -103,10 +104,11 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
   const { expect: expectations, alreadyBroken = [] } = check
   const story = watchPast(initial)
   const markerWatch = watchMarkers(plan, initial.world.now)
+  const activityWatch = watchActivity(initial.world)
   const verdictWatch = watchVerdicts(setting, plan.seed)
   const traffic =
     check.traffic && !initial.installation ? ([watchIncident(initial), watchRun(initial)] as const) : undefined
-  const listener = combineListeners(story, markerWatch, verdictWatch, ...(traffic ?? []))
+  const listener = combineListeners(story, markerWatch, activityWatch, verdictWatch, ...(traffic ?? []))
   const { run, violations, frames: frameWatch } = performWatchedRun(check, initial, stepsOfPlan(plan), listener)
 
   const broken = [...alreadyBroken, ...violations.map(({ monitor }) => monitor.expectation)]
@@ -148,14 +150,15 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
   const recorded = { frames, properties, markers, moments: framedMoments(moments, frames, initial.world), ...words }
   const isPromise = setting.titles !== undefined
   const worlds = kept.frames.map(({ observation }) => observations.worlds[observation]!)
+  const shown = withSubject(isPromise ? withoutCel(recorded, expectations) : recorded, {
+    run,
+    worlds,
+    breach,
+    runCause,
+    isPromise,
+  })
   return {
-    recorded: withSubject(isPromise ? withoutCel(recorded, expectations) : recorded, {
-      run,
-      worlds,
-      breach,
-      runCause,
-      isPromise,
-    }),
+    recorded: { ...shown, activity: activityWatch.finish(shown.frames) },
     run,
     brokenEarlier: violation ? broken.slice(0, broken.indexOf(violation.monitor.expectation)) : [],
     spread,

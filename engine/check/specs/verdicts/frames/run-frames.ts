@@ -17,7 +17,7 @@ export interface Frame {
 }
 
 /** The `limit` items with the lowest rank, in their original order. */
-function lowestRanked<Item>(
+export function lowestRanked<Item>(
   items: readonly Item[],
   limit: number,
   rankOf: (item: Item, index: number) => number,

@@ -1,0 +1,121 @@
+/** Records what the parts of Kubernetes do and wait for in a run. It only listens, and only while a run is recorded for the player. */
+import type { Actor, Subject, Wait } from '../../../../cluster/acts/act.ts'
+import { actsOf } from '../../../../cluster/acts/acts.ts'
+import { storeSeenByProxy } from '../../../../cluster/acts/endpoints.ts'
+import { waitsOf } from '../../../../cluster/acts/waits.ts'
+import { storeOf, type World } from '../../../../cluster/world.ts'
+import type { Millis } from '../../../../std/time.ts'
+import {
+  ACTIVITY_LIMITS,
+  type Involvement,
+  type RecordedAct,
+  type RecordedWait,
+  type RunActivity,
+} from '../../../model/run-activity.ts'
+import type { RunFrames } from '../../../model/run-frames.ts'
+import type { RunListener } from '../../run/check-run.ts'
+import { lowestRanked } from '../../verdicts/frames/run-frames.ts'
+
+export interface ActivityWatch extends RunListener {
+  /** Keeps what concerns the Pods and nodes of these frames. */
+  readonly finish: (frames: RunFrames) => RunActivity
+}
+
+const involvementOf = ({ role, name }: Actor, { kind, key }: Subject): Involvement => ({
+  role,
+  actor: name,
+  kind,
+  label: key.replace(/^default\//, ''),
+})
+
+/** The markers of a run already tell what its steps and faults do. */
+const isPartOfKubernetes = ({ role }: Actor): boolean => role !== 'user' && role !== 'client'
+
+/** While these parts of the cluster are the same, so are its waits. */
+const inputsOfWaits = (world: World): readonly unknown[] => [
+  storeOf(world),
+  storeSeenByProxy(world),
+  world.machines,
+  world.controllers,
+  world.faults,
+]
+
+/** The labels of the workloads and ReplicaSets that own the Pods. */
+const ownersIn = ({ pods }: RunFrames): ReadonlySet<string> =>
+  new Set(
+    pods.flatMap(({ changes }) => {
+      const revision = changes[0]?.state?.revision
+      return revision ? [revision.split(' ')[0]!, revision.replace(' ', '-')] : []
+    }),
+  )
+
+/** Of other objects than Pods and nodes, only the number of replicas shows in the frames. */
+function concerning(frames: RunFrames): (one: RecordedAct | RecordedWait) => boolean {
+  const pods = new Set(frames.pods.map(({ label }) => label))
+  const nodes = new Set(frames.nodes.map(({ label }) => label))
+  const owners = ownersIn(frames)
+  return (one) => {
+    if (one.kind === 'Pod') return pods.has(one.label)
+    if (one.kind === 'Node') return nodes.has(one.label)
+    return 'does' in one ? one.does.type === 'scale' && owners.has(one.label) : one.reason.type === 'stabilization'
+  }
+}
+
+/** Keeps what led to the violation, and then what followed it. Without a violation, it keeps the beginning. */
+export function limitedActivity(
+  { acts, waits }: Omit<RunActivity, 'omitted'>,
+  { times, violationFrame = 0 }: RunFrames,
+): RunActivity {
+  const violation = times[violationFrame]!
+  const rankOf = ({ at }: { readonly at: Millis }): number => (at <= violation ? violation - at : at)
+  const kept = {
+    acts: lowestRanked(acts, ACTIVITY_LIMITS.acts, rankOf),
+    waits: lowestRanked(waits, ACTIVITY_LIMITS.waits, rankOf),
+  }
+  return { ...kept, omitted: acts.length + waits.length - kept.acts.length - kept.waits.length }
+}
+
+export function watchActivity(start: World): ActivityWatch {
+  const acts: RecordedAct[] = []
+  const waits: RecordedWait[] = []
+  /** The index in `waits` of each wait that goes on, by its JSON. */
+  let ongoing = new Map<string, number>()
+  let latest = start
+  let observedInputs: readonly unknown[] = []
+
+  function begin({ actor, subject, reason, since, until }: Wait): number {
+    const times = { at: latest.now - start.now, since: since - start.now, until: until - start.now }
+    return waits.push({ ...involvementOf(actor, subject), reason, ...times, endedAt: times.until }) - 1
+  }
+
+  /** It is called at the end of an instant, because a wait that ends in the instant in which it began is none. */
+  function observeWaits(): void {
+    const inputs = inputsOfWaits(latest)
+    if (inputs.every((input, index) => input === observedInputs[index])) return
+    observedInputs = inputs
+    const present = new Map<string, number>()
+    for (const wait of waitsOf(latest)) {
+      const key = JSON.stringify(wait)
+      present.set(key, present.get(key) ?? ongoing.get(key) ?? begin(wait))
+    }
+    for (const [key, index] of ongoing) {
+      const wait = waits[index]!
+      if (!present.has(key)) waits[index] = { ...wait, endedAt: Math.min(wait.until, latest.now - start.now) }
+    }
+    ongoing = present
+  }
+
+  return {
+    onFact(before, after, fact) {
+      if (after.now > latest.now) observeWaits()
+      latest = after
+      for (const { at, actor, action, subject } of actsOf({ before, fact, after }))
+        if (isPartOfKubernetes(actor)) acts.push({ ...involvementOf(actor, subject), at: at - start.now, does: action })
+    },
+    finish(frames) {
+      observeWaits()
+      const isConcerned = concerning(frames)
+      return limitedActivity({ acts: acts.filter(isConcerned), waits: waits.filter(isConcerned) }, frames)
+    },
+  }
+}
