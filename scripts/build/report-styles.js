@@ -6,7 +6,9 @@ import { fromRoot } from './targets.js'
 export const SHARED_PICTURES = 'lessons/shared'
 
 const FILES = [
-  ...['palette', 'object-card', 'chart', 'table', 'drawing/drawing'].map((name) => `${SHARED_PICTURES}/${name}.css`),
+  ...['palette', 'object-card', 'chart', 'table', 'drawing/actors', 'drawing/drawing'].map(
+    (name) => `${SHARED_PICTURES}/${name}.css`,
+  ),
   'cli/check/report/html/page.css',
   `${SHARED_PICTURES}/player/player.css`,
 ]

@@ -73,7 +73,7 @@ test('the first promise is played on a phone in Chinese, without CEL or guards',
   await game.getByRole('menuitem', { name: '卡死' }).tap()
   await shows('被打破')
   expect(await overflow()).toEqual([0, 0])
-  await press('让搜索试试')
+  await press('自动搜索')
   await game.locator('.player-moment').waitFor()
   await press('更多')
   expect(await game.locator('.player-property:not(.is-broken)').count()).toBe(0)

@@ -74,7 +74,7 @@ const isAt = (type: string) => page.locator(`.player-moment.is-${type}`).isVisib
 
 test('it opens at the violation, which the page also shows without its script', async () => {
   expect(await isAt('violation')).toBe(true)
-  expect(await textOf(DRAWING)).toMatch(/Some errors.*Service web.*web [AB] old · stopping/)
+  expect(await textOf(DRAWING)).toMatch(/Some errors.*Service web.*web [AB] old · Terminating/)
   const plain = await browser.newPage({ javaScriptEnabled: false })
   await plain.goto(address)
   expect(await plain.locator(DRAWING).textContent()).toBe(await textOf(DRAWING))
@@ -107,7 +107,7 @@ test('the keyboard reaches every frame, markup stays text, and nothing is reques
     seen.push(await textOf('.player'))
     await page.keyboard.press('ArrowRight')
   }
-  expect(seen.join()).toContain('web C new · starting')
+  expect(seen.join()).toContain('web C new · Starting')
   expect(seen.at(-1)).toContain(`${moments.length} of ${moments.length}`)
   const reached = await slider().getAttribute('aria-valuetext')
   await page.keyboard.press('End')
@@ -124,10 +124,33 @@ test('a click, the arrow keys and the buttons go from moment to moment', async (
   await page.keyboard.press('ArrowLeft')
   expect(await current()).toBe('1')
   await page.keyboard.press('ArrowRight')
-  await page.getByRole('button', { name: 'Next' }).click()
+  await page.getByRole('button', { name: 'Next', exact: true }).click()
   expect(await current()).toBe('3')
   await page.getByRole('button', { name: 'Back' }).click()
   expect(await textOf('.player-status')).toMatch(/^2 of \d+ · \w/)
+})
+
+test('the buttons of the clock go from act to act, and the actors have their styles', async () => {
+  await slider().press('Home')
+  const acting = '.drawing-message[data-state=acting]'
+  expect(await textOf(acting)).toBe('')
+  await page.getByRole('button', { name: 'Next act' }).click()
+  expect(await textOf(acting)).toMatch(/^1 .*creates web C/)
+  await page.getByRole('button', { name: 'Next act' }).click()
+  expect(await textOf(acting)).toMatch(/^2 .*starts web C/)
+  await page.getByRole('button', { name: 'Previous act' }).click()
+  expect(await textOf(acting)).toMatch(/^1 /)
+  expect(await page.locator('.drawing-circle').first().boundingBox()).toMatchObject({ width: 34, height: 34 })
+})
+
+test('with reduced motion, the latest acts are a list that keeps its room', async () => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const list = page.getByRole('list', { name: 'Who did what' })
+  expect(await list.textContent()).toContain('SIGTERM')
+  const { height } = (await list.boundingBox())!
+  expect(height).toBeGreaterThan(50)
+  await slider().press('Home')
+  expect((await list.boundingBox())!.height).toBe(height)
 })
 
 test.each([

@@ -4,7 +4,7 @@
  */
 import type { Marker, RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
-import { roughTimeText } from './parts.ts'
+import { roughTime } from './parts.ts'
 import { lastFrameOf, openingFrame, periodsOf, violationFrameOf, violationPeriodOf } from './run.ts'
 
 export interface Axis {
@@ -33,6 +33,12 @@ export const frameAtInstant = (run: RecordedRun, instant: Millis): number =>
     0,
     run.frames.times.findLastIndex((time, frame) => time <= instant && instantOf(run, frame) <= instant),
   )
+
+/** The simulated time at an instant of the axis that this frame covers. It ends with the run. */
+export function timeOnClock(run: RecordedRun, frame: number, instant: Millis): Millis {
+  const { times } = run.frames
+  return Math.min(times[frame]! + Math.max(0, Math.floor(instant - times[frame]!)), times.at(-1)!)
+}
 
 /** A marker stands below the moment that tells of it. */
 export function instantOfMarker(run: RecordedRun, { type, at }: Marker): Millis {
@@ -114,8 +120,27 @@ export function nearestFrame(axis: Axis, run: RecordedRun, position: number): nu
 export function ticksOf({ knots, positionOf }: Axis, run: RecordedRun, gap: number): readonly Millis[] {
   const ticks: Millis[] = []
   const collide = (one: Millis, other: Millis): boolean =>
-    Math.abs(positionOf(one) - positionOf(other)) < gap || roughTimeText(one) === roughTimeText(other)
+    Math.abs(positionOf(one) - positionOf(other)) < gap || roughTime(one) === roughTime(other)
   for (const knot of [instantOf(run, violationFrameOf(run) ?? 0), knots[0]!, knots.at(-1)!, ...knots])
     if (!ticks.some((tick) => collide(tick, knot))) ticks.push(knot)
   return ticks
+}
+
+/** A stretch of the axis is marked as shortened if it has this many times more time to a pixel than another. */
+const SHORTENED = 4
+const LEAST_SHORTENED_TIME: Millis = 10_000
+
+/** The middles of the stretches between two ticks in which the axis skips much time. */
+export function breaksOf({ positionOf }: Axis, ticks: readonly Millis[]): readonly number[] {
+  const sorted = ticks.toSorted((one, other) => one - other)
+  const stretches = sorted.slice(1).map((end, index) => {
+    const from = positionOf(sorted[index]!)
+    const to = positionOf(end)
+    const time = end - sorted[index]!
+    return { time, middle: (from + to) / 2, pace: time / (to - from) }
+  })
+  const slowest = Math.min(...stretches.map(({ pace }) => pace))
+  return stretches
+    .filter(({ time, pace }) => time >= LEAST_SHORTENED_TIME && pace >= SHORTENED * slowest)
+    .map(({ middle }) => middle)
 }

@@ -40,10 +40,17 @@ function cureBlock(
 }
 
 function propertyBlock({ frame, strings }: DetailsProps, property: PropertyTrack): ComponentChildren {
-  const { language, verdicts, states } = strings
+  const { language, verdicts, states, answers } = strings
   const { title, verdict, says, reason } = property
   const { type, values } = propertyStateAt(property, frame)
-  const facts = [states[type], ...values.map(({ label, text }) => `${label[language]} ${text}`)]
+  const words = new Map([
+    ['true', answers.yes],
+    ['false', answers.no],
+  ])
+  const facts = [
+    states[type],
+    ...values.map(({ label, text }) => strings.valued(label[language], words.get(text) ?? text)),
+  ]
   return el(
     `div.player-property.is-${VERDICT_LOOKS[verdict]}`,
     el('p', el('b', verdicts[verdict]), ' · ', prose(title[language])),

@@ -4,28 +4,25 @@ import { counted } from '#engine/std/plural.ts'
 
 type FaultWords = Readonly<Partial<Record<FaultKind, string>>>
 
+type Version = 'old' | 'new'
+
 const EN = {
-  pods: {
-    ready: 'ready',
-    'not-ready': 'not ready',
-    starting: 'starting',
-    failing: 'failing',
-    terminating: 'stopping',
-    completed: 'completed',
+  /** For the outline of a Pod that no longer exists. The words for the states of a Pod are in `pod-states.ts`. */
+  endings: { deleted: 'Deleted', evicted: 'Evicted', preempted: 'Preempted' },
+  /** What the word for a Pod's state does not tell. */
+  remarks: {
     crashed: 'crashed',
-    restarting: 'restarting',
-    restarted: 'restarted',
     unreachable: 'unreachable',
     hung: 'hangs',
     overloaded: 'overloaded',
-    evicted: 'evicted',
-    preempted: 'preempted',
-    unlisted: 'deleted, still runs',
-    gone: 'deleted',
-    down: 'down',
-    deaf: 'ready, but fails',
-    slow: 'ready, but slow',
+    unlisted: 'still runs',
+    deaf: 'fails',
+    slow: 'slow',
   },
+  but: (state: string, remark: string): string => `${state}, but ${remark}`,
+  restarted: 'restarted',
+  outdated: 'record is out of date',
+  replicaSet: (version: Version | undefined): string => (version ? `the ${version} ReplicaSet` : 'a ReplicaSet'),
   versions: { old: 'old', new: 'new' },
   nodes: { down: 'down', rebooted: 'rebooted', notReady: 'NotReady', cordoned: 'cordoned', absent: 'does not exist' },
   unscheduled: 'Without a node',
@@ -51,32 +48,26 @@ const EN = {
   notShown: 'Not shown',
   objects: (count: number): string => counted(count, 'more object'),
   changes: (count: number): string => counted(count, 'more change'),
+  acts: (count: number): string => counted(count, 'more act'),
 }
 
 export type DrawingStrings = typeof EN
 
 const ZH_CN: typeof EN = {
-  pods: {
-    ready: '就绪',
-    'not-ready': '未就绪',
-    starting: '正在启动',
-    failing: '失败',
-    terminating: '正在终止',
-    completed: '已完成',
+  endings: { deleted: '已删除', evicted: '已被驱逐', preempted: '已被抢占' },
+  remarks: {
     crashed: '已崩溃',
-    restarting: '正在重启',
-    restarted: '已重启',
     unreachable: '无法访问',
     hung: '失去响应',
     overloaded: '过载',
-    evicted: '被驱逐',
-    preempted: '被抢占',
-    unlisted: '已删除，仍在运行',
-    gone: '已删除',
-    down: '已停止',
-    deaf: '就绪，但请求失败',
-    slow: '就绪，但响应缓慢',
+    unlisted: '仍在运行',
+    deaf: '请求失败',
+    slow: '响应缓慢',
   },
+  but: (state, remark) => `${state}，但${remark}`,
+  restarted: '已重启',
+  outdated: '记录已过时',
+  replicaSet: (version) => (version ? `${version === 'old' ? '旧版' : '新版'} ReplicaSet` : 'ReplicaSet'),
   versions: { old: '旧版', new: '新版' },
   nodes: { down: '宕机', rebooted: '已重启', notReady: 'NotReady', cordoned: '已封锁', absent: '不存在' },
   unscheduled: '未调度',
@@ -102,6 +93,7 @@ const ZH_CN: typeof EN = {
   notShown: '未显示',
   objects: (count) => `另外 ${count} 个对象`,
   changes: (count) => `另外 ${count} 次变化`,
+  acts: (count) => `另外 ${count} 个动作`,
 }
 
 export const DRAWING_STRINGS = { en: EN, 'zh-cn': ZH_CN } as const

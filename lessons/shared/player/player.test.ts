@@ -104,7 +104,9 @@ test('a Pod keeps its slot, which a later Pod reuses', () => {
 })
 
 test('times are short', () => {
-  expect([0, 200, 3250, 59_999, 125_400, 3_600_000].map(timeText).join(' ')).toBe('0s 200ms 3.25s 1m 2m5.4s 1h')
+  expect([0, 200, 3250, 59_999, 125_400, 3_600_000].map((time) => timeText(time, 'en')).join(' ')).toBe(
+    '0s 200ms 3.25s 1m 2m5.4s 1h',
+  )
 })
 
 test('the cluster of a repaired run is never dated after its end', () => {
@@ -196,4 +198,33 @@ test('the label of a mark is shortened only where it would meet another', () => 
   }
   expect(labelsAt(0, 10)).toEqual([true, true])
   expect(labelsAt(0, 10, 300_000)).toEqual([false, true, false])
+})
+
+test('Chinese has its own units', () => {
+  expect(textOf({ language: 'zh-cn' })).toContain('发生在第 5 分钟，持续 200 毫秒')
+  expect(textOf({ language: 'zh-cn' })).not.toMatch(/\d(ms|[hms])\b/)
+})
+
+test('an answer at the cursor is a word of the language', () => {
+  const run = withChanges(['holds', 'broken'], [{ text: 'true' }, { text: 'false' }])
+  expect(textOf({ run, language: 'zh-cn' })).toContain('web：否')
+})
+
+test('the line of a threshold lies at its value', () => {
+  const markup = markupOf({ run: withStates(BROKEN, counts('holds', 2, 2), counts('broken', 0, 2)) })
+  const [, y] = markup.match(/class="player-threshold"[^>]*y1="(\d+)"/)
+  expect(markup).toMatch(new RegExp(`class="player-grid"[^>]*y1="${y}"[^>]*></line><text[^>]*>1<`))
+})
+
+test('a wait that ends before its deadline says how long it took', () => {
+  const run = withChanges(['waiting', 'holds'], [{ text: 'false' }, { text: 'true' }], { deadline: 120_000 })
+  const frames = { ...HELD.frames, times: [0, 22_000, 23_000] }
+  expect(textOf({ run: { ...run, frames, markers: [] } })).toContain('22s of 2m allowed')
+})
+
+test('the axis has a mark wherever it skips much time', () => {
+  const breaksIn = (times) =>
+    markupOf({ run: { ...BROKEN, markers: [], frames: { ...BROKEN.frames, times } } }).match(/player-break/g)?.length
+  expect(breaksIn([0, 2000, 4000, 600_000])).toBe(1)
+  expect(breaksIn([0, 20_000, 40_000, 60_000])).toBeUndefined()
 })

@@ -5,7 +5,6 @@
 import { type ComponentChildren, h } from 'preact'
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
-import { ClusterDrawing } from '../drawing/drawing.ts'
 import { el } from '../markup.ts'
 import { axisOf, nearestFrame } from './axis.ts'
 import { Card, type CardProps } from './card.ts'
@@ -13,7 +12,7 @@ import { details } from './details.ts'
 import { timeText } from './parts.ts'
 import { chartedPropertyOf } from './run.ts'
 import { RunChart } from './run-chart.ts'
-import { drawingOf } from './run-drawing.ts'
+import { RunPicture } from './run-picture.ts'
 import { proseWithPods } from './short-names.ts'
 import { causeOf, type Headline, headlineOf, VERDICT_LOOKS } from './story.ts'
 import { PLAYER_STRINGS, type PlayerStrings } from './strings.ts'
@@ -76,7 +75,7 @@ function momentText(run: RecordedRun, index: number, strings: PlayerStrings): Co
 export function Player(props: PlayerProps): ComponentChildren {
   const { run, before, language, origin, isJudging, note, actions, tools, panes = [], picture } = props
   const cursor = useCursor(props)
-  const { frame, instant } = cursor
+  const { frame, instant, now } = cursor
   const axis = useMemo(() => axisOf(before ? [run, before] : [run]), [run, before])
   const strings = { ...PLAYER_STRINGS[language], ...(props.stateNames && { states: props.stateNames }) }
   // Until a script has run, nothing may claim to be a control.
@@ -94,7 +93,7 @@ export function Player(props: PlayerProps): ComponentChildren {
       property && h(RunChart, { run, before, property, axis, instant, strings, ...(!isStatic && { scrubber }) }),
   )
   const story = run.moments.map((_moment, index) => el('p', momentText(run, index, strings)))
-  const label = strings.clusterAt(timeText(Math.min(instant, run.frames.times.at(-1)!)))
+  const label = strings.clusterAt(timeText(now, language))
   return h(
     Card,
     {
@@ -113,6 +112,8 @@ export function Player(props: PlayerProps): ComponentChildren {
       tools,
       onKeyDown: (event) => stepWithArrows(event, cursor),
     },
-    picture ? picture(frame) : h(ClusterDrawing, { drawing: drawingOf(run, frame, language), label, language }),
+    picture
+      ? picture(frame)
+      : h(RunPicture, { run, frame, now, language, label, onTime: isStatic ? undefined : cursor.toTime }),
   )
 }

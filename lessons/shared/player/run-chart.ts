@@ -6,10 +6,10 @@ import type { Millis } from '#engine/std/time.ts'
 import { clamp, textWidth } from '../drawing/sizes.ts'
 import { el, prose } from '../markup.ts'
 import { useWidth } from '../use-width.ts'
-import { type Axis, frameAtInstant, framePosition, ticksOf } from './axis.ts'
+import { type Axis, breaksOf, frameAtInstant, framePosition, ticksOf } from './axis.ts'
 import { chartMarks } from './chart-marks.ts'
-import { percent, roughTimeText, timeText, withoutBackticks } from './parts.ts'
-import { periodsOf, violationPeriodOf } from './run.ts'
+import { percent, roughTime, timeText, withoutBackticks } from './parts.ts'
+import { type Period, periodsOf, violationPeriodOf } from './run.ts'
 import { type Level, type Series, seriesOf } from './series.ts'
 import { type Scrubber, sliderAttributes } from './slider.ts'
 import type { PlayerStrings } from './strings.ts'
@@ -39,7 +39,8 @@ const TOP = 20
 const BOTTOM = 66
 const HEIGHT = 86
 const LEVEL_GAP = 13
-const TICK_GAP = 48
+const TICK_GAPS = { en: 48, 'zh-cn': 62 } as const
+const TICK_SIZE = 11
 const USUAL_WIDTH = 560
 
 /** `shows` selects the points, by their index. */
@@ -61,19 +62,28 @@ function line(
   return h('svg', stretched, h('path', { class: name, d: steps.join('') }))
 }
 
-/** The violation always has a label. A wait has one if there is room. */
-function periods({ run, property, axis, end, width, strings, hidesFuture }: Plot): ComponentChildren {
-  const { times } = run.frames
+/** A wait that is shorter than its deadline says so, because its band ends early. `length` is how much of the period is drawn. */
+function periodText({ property, strings }: Plot, type: Period['type'], length: Millis, isOver: boolean): string {
   const { deadline } = property
+  const textOf = (time: Millis): string => timeText(time, strings.language)
+  const rough = textOf(roughTime(length))
+  if (type === 'waiting')
+    return length < deadline! ? strings.waited(rough, textOf(deadline!)) : strings.deadline(textOf(deadline!))
+  if (deadline) return strings.late
+  return isOver && length > 0 ? strings.lasting(strings.states.broken, rough) : strings.states.broken
+}
+
+/** The violation always has a label. A wait has one if there is room. */
+function periods(plot: Plot): ComponentChildren {
+  const { run, property, axis, end, width, instant, hidesFuture } = plot
+  const { times } = run.frames
   const violation = violationPeriodOf(run, property)
   return periodsOf(property).map(({ type, from, until }) => {
     const x = framePosition(axis, run, from)
-    if (x > end || (type !== 'broken' && (type !== 'waiting' || !deadline))) return undefined
+    if (x > end || (type !== 'broken' && (type !== 'waiting' || !property.deadline))) return undefined
     const to = Math.min(end, until === undefined ? end : framePosition(axis, run, until))
-    const length = until === undefined || hidesFuture ? 0 : times[until]! - times[from]!
-    const name = deadline ? strings.late : strings.states.broken
-    const broken = length > 0 && !deadline ? strings.lasting(name, roughTimeText(length)) : name
-    const text = type === 'broken' ? broken : strings.deadline(timeText(deadline!))
+    const length = Math.min(times.at(until ?? -1)!, hidesFuture ? instant : Number.POSITIVE_INFINITY) - times[from]!
+    const text = periodText(plot, type, length, until !== undefined && !hidesFuture)
     const half = (50 * textWidth(text)) / width
     const middle = clamp((x + to) / 2, half, 100 - half)
     const hasLabel = from === violation?.from || to - x > 2 * half
@@ -85,18 +95,30 @@ function periods({ run, property, axis, end, width, strings, hidesFuture }: Plot
   })
 }
 
-function axes({ run, before, axis, y, end, width }: Plot, levels: readonly Level[]): ComponentChildren {
+function axes({ run, before, axis, y, end, width, strings }: Plot, levels: readonly Level[]): ComponentChildren {
   const named: Level[] = []
   for (const level of levels)
     if (named.every(({ value }) => Math.abs(y(value) - y(level.value)) >= LEVEL_GAP)) named.push(level)
-  const ticks = ticksOf(axis, before ?? run, (100 * TICK_GAP) / width).filter((tick) => axis.positionOf(tick) <= end)
+  const allTicks = ticksOf(axis, before ?? run, (100 * TICK_GAPS[strings.language]) / width)
+  const ticks = allTicks.filter((tick) => axis.positionOf(tick) <= end)
+  const breaks = breaksOf(axis, allTicks).filter((position) => position <= end)
   return [
     named.map(({ value, text }) => [
       h('line', { class: 'player-grid', x2: '100%', y1: y(value), y2: y(value) }),
       h('text', { x: -8, y: y(value) + 4, 'text-anchor': 'end' }, text),
     ]),
-    ticks.map((tick) =>
-      h('text', { class: 'player-tick', x: percent(axis.positionOf(tick)), y: HEIGHT - 3 }, roughTimeText(tick)),
+    ticks.map((tick) => {
+      const text = timeText(roughTime(tick), strings.language)
+      const last = 100 - (50 * textWidth(text, TICK_SIZE)) / width
+      return h('text', { class: 'player-tick', x: percent(Math.min(axis.positionOf(tick), last)), y: HEIGHT - 3 }, text)
+    }),
+    breaks.map((position) =>
+      h(
+        'svg',
+        { class: 'player-break', x: percent(position), y: BOTTOM + 4 },
+        h('title', null, strings.shortened),
+        h('path', { d: 'M-5 5l4-10M1 5l4-10' }),
+      ),
     ),
   ]
 }
@@ -119,7 +141,7 @@ export function RunChart(props: RunChartProps): ComponentChildren {
   const plot = { ...props, y, width, end: hidesFuture ? position : 100 }
   const frame = frameAtInstant(run, instant)
   const now = points.findLast((point) => point.frame <= frame)
-  const spoken = `${timeText(instant)}: ${now?.text || strings.states.idle}`
+  const spoken = `${timeText(instant, strings.language)}: ${now?.text || strings.states.idle}`
   const name = `${withoutBackticks(label)} · ${strings.time}`
   const role = scrubber ? sliderAttributes(scrubber, position, spoken) : { role: 'img' }
   return el(

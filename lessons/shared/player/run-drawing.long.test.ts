@@ -32,9 +32,9 @@ const DENY = {
 const UI = JSON.parse(JSON.stringify(web()).replaceAll('web', 'ui'))
 
 test.each([
-  [['! web A hangs', '! The customer gets No answer', '! Service web no ready Pod'], story('hang')],
-  [['node-2 drained', 'web B evicted', '! ready Pods with app=web 0 must be at least 1'], story('drain-and-crash')],
-  [['! In the container /data data lost', 'web A restarted'], story('lost-data')],
+  [['! web A Not ready · hangs', '! The customer gets No answer', '! Service web no ready Pod'], story('hang')],
+  [['node-2 drained', 'web B Evicted', '! ready Pods with app=web 0 must be at least 1'], story('drain-and-crash')],
+  [['! In the container /data data lost', 'web A Ready · restarted'], story('lost-data')],
   [['! flowing port 80 is open'], story('open-connection')],
   [['! API server accepted, but must be refused'], story('not-refused')],
   [['! Deployment web replicas: 1'], story('static-rule')],
@@ -68,7 +68,7 @@ test.each([
     after('kubectl scale deploy/web --replicas=2', { never: 'pods.size() > 1' }),
   ],
   [
-    ['! blocked cut', '! web A unreachable'],
+    ['! blocked cut', '! web A Ready, but unreachable'],
     sourceOf({ steps: [fault('NetworkPartition', 'node-1 node-2', '9s')], expect: ANSWERS }, web()),
   ],
 ])('the violation shows %j, and all frames have one height', (words, source) => {
@@ -84,7 +84,12 @@ test('of the Pods behind a Service, only the one that a fault hits fails, and it
   const [{ fault: crash, label }] = run.markers
   const drawing = drawingOf(run, run.frames.violationFrame, 'en')
   const pod = itemsOf(drawing).find(({ id }) => id === partIdOf(crash.target))
-  expect(pod).toMatchObject({ name: expect.stringMatching(/^web [ABC]$/), fullName: pod.id, status: 'crashed' })
+  expect(pod).toMatchObject({
+    name: expect.stringMatching(/^web [ABC]$/),
+    fullName: pod.id,
+    status: 'Ready, but crashed',
+    isOutdated: true,
+  })
   expect(withShortNames(label.en, run)).toBe(`${pod.name} crashes`)
   expect(drawing.links.filter(({ type }) => type === 'failing').map(({ to }) => to)).toEqual(['Service web', pod.id])
 })
@@ -140,9 +145,9 @@ test('a disk has its data until the fault', () => {
 
 test('a rollout marks its Pods as old and new', () => {
   const run = recorded(after('kubectl rollout restart deploy/web', ONE_READY[0]))
-  expect(wordsOf(run, 0)).toContain('web A ready')
-  expect(run.frames.times.flatMap((_time, frame) => wordsOf(run, frame))).toContain('web A old · ready')
-  expect(lastWordsOf(run)).toContain('web B new · ready')
+  expect(wordsOf(run, 0)).toContain('web A Ready')
+  expect(run.frames.times.flatMap((_time, frame) => wordsOf(run, frame))).toContain('web A old · Ready')
+  expect(lastWordsOf(run)).toContain('web B new · Ready')
 })
 
 test('a Pod that fits no node is drawn apart from the nodes', () => {
@@ -175,9 +180,9 @@ test('a latency that is too high marks the client and the slow server, which is 
   }
   const run = recorded(sourceOf(spec, [...web(), ...UI]))
   expect(wordsOf(run)).toEqual(
-    expect.arrayContaining(['! Requests of users Slow answers 5 requests/s', '! web A ready, but slow', 'ui A ready']),
+    expect.arrayContaining(['! Requests of users Slow answers 5 requests/s', '! web A Ready, but slow', 'ui A Ready']),
   )
-  expect(wordsOf(run, 0)).toContain('web A ready')
+  expect(wordsOf(run, 0)).toContain('web A Ready')
   expect(run.cause.en).toMatch(/^Deployment `web` takes too long/)
   expect(JSON.stringify(run.moments)).toContain('The p95 latency')
 })

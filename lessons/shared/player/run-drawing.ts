@@ -2,7 +2,8 @@
 import type { RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
 import { type PartState, stateAt, type Track } from '#engine/check/model/run-frames.ts'
 import type { Language } from '#engine/diagnosis/text/cause-text.ts'
-import { type Box, type Drawing, itemsOf, type Link } from '../drawing/model.ts'
+import { groupBy } from '#engine/std/group-by.ts'
+import { type Area, type Box, type Drawing, itemsOf, type Link } from '../drawing/model.ts'
 import { DRAWING_STRINGS } from './drawing-strings.ts'
 import { type DrawnFrame, partitionLinks, targetBoxes } from './drawn-faults.ts'
 import { nodeAreas } from './drawn-nodes.ts'
@@ -43,8 +44,15 @@ function partBox(at: DrawnFrame, track: Track<PartState>): Box {
 
 function omissionBoxes({ run, language }: DrawnFrame): readonly Box[] {
   const { pods, nodes, frames } = run.frames.omitted
-  const { notShown, objects, changes } = DRAWING_STRINGS[language]
-  const status = [pods + nodes > 0 && objects(pods + nodes), frames > 0 && changes(frames)].filter(Boolean).join(' · ')
+  const { notShown, objects, changes, acts } = DRAWING_STRINGS[language]
+  const omittedActs = run.activity?.omitted ?? 0
+  const status = [
+    pods + nodes > 0 && objects(pods + nodes),
+    frames > 0 && changes(frames),
+    omittedActs > 0 && acts(omittedActs),
+  ]
+    .filter(Boolean)
+    .join(' · ')
   return status ? [{ id: 'Omitted objects', kind: 'Note', name: notShown, status, tone: 'gone' }] : []
 }
 
@@ -56,6 +64,22 @@ const recordedLinks = (at: DrawnFrame): readonly Link[] =>
     return { id: track.label, from, to, type, label: plainText(at, text), tone: status }
   })
 
+/** Lines to a hundred tiles would hide them. Such a node gets one line from each source, which fails if any of its Pods does. */
+function bundled(links: readonly Link[], nodes: readonly Area[]): readonly Link[] {
+  const nodeOfTile = new Map<string | undefined, string>(
+    nodes.flatMap(({ id, boxes, isDense }) =>
+      isDense ? boxes.flatMap((box) => (box ? [[box.id, id] as const] : [])) : [],
+    ),
+  )
+  const toTiles = links.filter(({ to }) => nodeOfTile.has(to))
+  const bundles = [...groupBy(toTiles, ({ from, to }) => `${from} → ${nodeOfTile.get(to)}`)].map(([id, group]) => {
+    const shown =
+      group.find(({ type }) => type === 'failing') ?? group.find(({ type }) => type === 'flowing') ?? group[0]!
+    return { ...shown, id, to: nodeOfTile.get(shown.to) }
+  })
+  return [...links.filter(({ to }) => !nodeOfTile.has(to)), ...bundles]
+}
+
 export function drawingOf(run: RecordedRun, frame: number, language: Language): Drawing {
   const at = { run, frame, language }
   const partsIn = (row: PartState['row']): readonly Box[] =>
@@ -63,15 +87,14 @@ export function drawingOf(run: RecordedRun, frame: number, language: Language): 
   const top = [...partsIn('top'), ...targetBoxes(at)]
   const middle = partsIn('middle')
   const fitsOneRow = top.length + middle.length <= MAX_SIDE_BY_SIDE && middle.every(({ under }) => under!.length === 0)
+  const nodes = nodeAreas(at)
   const rows = [
     ...(fitsOneRow ? [[...top, ...middle]] : [top, middle]),
     partsIn('lower'),
-    nodeAreas(at),
+    nodes,
     [...partsIn('bottom'), ...omissionBoxes(at)],
   ].filter((row) => row.length > 0)
   const ids = new Set<string | undefined>(itemsOf({ rows, links: [] }).map(({ id }) => id))
-  return {
-    rows,
-    links: [...recordedLinks(at), ...partitionLinks(at)].filter(({ from, to }) => ids.has(from) && ids.has(to)),
-  }
+  const links = [...recordedLinks(at), ...partitionLinks(at)].filter(({ from, to }) => ids.has(from) && ids.has(to))
+  return { rows, links: bundled(links, nodes) }
 }

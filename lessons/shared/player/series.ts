@@ -20,9 +20,6 @@ export interface Series {
 
 const STATE_VALUES = { holds: 1, waiting: 0.5, broken: 0, idle: undefined } as const
 
-/** The line of a count lies between the last value that is allowed and the first that is not. */
-const COUNT_OFFSETS = { 'at least': -0.5, below: -0.5, 'at most': 0.5, above: 0.5, exactly: 0 } as const
-
 const levelOf = (value: number): Level => ({ value, text: String(value) })
 
 /** A reader's expression whose value is a text has no line, but it has that text. */
@@ -74,7 +71,6 @@ export function seriesOf(property: PropertyTrack, strings: PlayerStrings, former
   if (!measure) return seriesOfAnswers(property, strings) ?? seriesOfStates(property, strings)
   const { label, points, threshold, unit } = measure
   const isWhole = !unit && points.every(({ value }) => Number.isInteger(value))
-  const isCount = isWhole && Number.isInteger(threshold?.value)
   const byFrame = new Map(points.map((point) => [point.frame, point]))
   const sorted = points.toSorted((one, other) => one.value - other.value)
   const extremes = [...sorted.slice(-1), ...sorted.slice(0, 1).filter(({ value }) => value < 0)]
@@ -84,7 +80,7 @@ export function seriesOf(property: PropertyTrack, strings: PlayerStrings, former
     points: property.changes.map(({ frame }) => byFrame.get(frame) ?? { frame, value: undefined, text: '' }),
     levels: [...extremes, levelOf(0), ...(threshold ? [threshold] : []), ...round.map(levelOf)],
     threshold: threshold && {
-      value: threshold.value + (isCount ? COUNT_OFFSETS[threshold.type] : 0),
+      value: threshold.value,
       text: strings.threshold(strings.bounds[threshold.type], threshold.text),
     },
   }

@@ -5,6 +5,7 @@ import type { RunFrames } from '#engine/check/model/run-frames.ts'
 import { memoize } from '#engine/std/cache.ts'
 import { groupBy } from '#engine/std/group-by.ts'
 import { podLetters } from '../drawing/pod-letters.ts'
+import { shortPodName } from '../drawing/short-pod-name.ts'
 
 const withoutNamespace = (label: string): string => label.replace(/^[\w-]+\//, '')
 
@@ -23,8 +24,12 @@ const shortNamesOf = memoize(({ pods }: RunFrames): ReadonlyMap<string, string> 
 })
 
 /** Undefined unless this is the generated name of a Pod of the run, with or without its namespace. */
-export const shortNameOf = (name: string, { frames }: RecordedRun): string | undefined =>
+const shortNameOf = (name: string, { frames }: RecordedRun): string | undefined =>
   shortNamesOf(frames).get(withoutNamespace(name))
+
+/** The name of a Pod in the drawing and in the messages of actors. A label may have a namespace before the name, and a node after it. */
+export const podNameOf = (label: string, run: RecordedRun): string =>
+  shortNameOf(label, run) ?? shortPodName(label.replace(/^.*\/| .*$/g, ''))
 
 const CODE = /`([^`]+)`/g
 

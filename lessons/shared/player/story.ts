@@ -1,6 +1,7 @@
 /** The heading of a run: its verdict, what broke, and why. */
 import type { PropertyTrack, RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
 import type { Language } from '#engine/diagnosis/text/cause-text.ts'
+import type { Millis } from '#engine/std/time.ts'
 import { timeText } from './parts.ts'
 import { brokenPropertyOf, expectationsOf, periodsOf, violationPeriodOf } from './run.ts'
 import type { PlayerStrings } from './strings.ts'
@@ -18,15 +19,14 @@ export interface Headline {
 function violationText(run: RecordedRun, property: PropertyTrack, strings: PlayerStrings): string | undefined {
   const period = violationPeriodOf(run, property)
   if (!period) return undefined
+  const textOf = (time: Millis): string => timeText(time, strings.language)
   const at = run.frames.times[period.from]!
   const length = run.frames.times.at(period.until ?? -1)! - at
   const wait = periodsOf(property).find(({ type, until }) => type === 'waiting' && until === period.from)
   if (property.deadline && wait && period.until !== undefined)
-    return strings.missedDeadline(timeText(at), timeText(at + length - run.frames.times[wait.from]!))
-  if (length === 0) return strings.brokenAt(timeText(at))
-  return period.until === undefined
-    ? strings.brokenFrom(timeText(at))
-    : strings.brokenFor(timeText(at), timeText(length))
+    return strings.missedDeadline(textOf(at), textOf(at + length - run.frames.times[wait.from]!))
+  if (length === 0) return strings.brokenAt(textOf(at))
+  return period.until === undefined ? strings.brokenFrom(textOf(at)) : strings.brokenFor(textOf(at), textOf(length))
 }
 
 export function headlineOf(

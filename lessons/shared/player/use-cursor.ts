@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { prefersReducedMotion } from '../reduced-motion.ts'
-import { instantOf } from './axis.ts'
+import { instantOf, timeOnClock } from './axis.ts'
 import { frameAtTime, lastFrameOf, openingFrame, violationFrameOf } from './run.ts'
 
 export interface CursorProps {
@@ -21,12 +21,23 @@ export interface Cursor {
   readonly frame: number
   /** Its time on the axis. */
   readonly instant: Millis
+  /** The time on the clock. It is that of the frame, unless the reader has stepped to an act between two frames. */
+  readonly now: Millis
   /** The index of the latest moment, or -1 before the first. */
   readonly moment: number
   /** The moment that Back goes to. Between two moments, that is the latest one. */
   readonly previous: number
   readonly toFrame: (frame: number) => void
   readonly toMoment: (moment: number) => void
+  readonly toTime: (time: Millis) => void
+}
+
+interface Position {
+  readonly run: RecordedRun
+  readonly frame: number
+  readonly moment: number
+  readonly isPlaying: boolean
+  readonly time?: Millis | undefined
 }
 
 // In real time.
@@ -50,17 +61,19 @@ function instantAt({ run, before }: CursorProps, frame: number, isExact: boolean
 }
 
 export function useCursor({ run, before, frame: given, onFrame, playsAtFirst }: CursorProps): Cursor {
-  const [stored, store] = useState<{ run: RecordedRun; frame: number; moment: number; isPlaying: boolean }>()
+  const [stored, store] = useState<Position>()
   const own = stored?.run.frames === run.frames ? stored : undefined
   const last = lastFrameOf(run)
   const clamped = (wanted: number): number => Math.max(0, Math.min(last, wanted))
   const frame = clamped(given ?? own?.frame ?? openingFrame(run, before))
   const moment = momentAt(run, frame, own?.moment)
-  const isAtMoment = run.moments[moment]?.frame === frame
+  const time = own?.frame === frame ? own.time : undefined
+  const isBetweenFrames = time !== undefined && time > run.frames.times[frame]!
+  const isAtMoment = run.moments[moment]?.frame === frame && !isBetweenFrames
   const isPlaying = own?.isPlaying ?? false
 
-  function move(wanted: number, chosen: number, plays: boolean): void {
-    store({ run, frame: clamped(wanted), moment: chosen, isPlaying: plays })
+  function move(wanted: number, chosen: number, plays: boolean, exactTime?: Millis): void {
+    store({ run, frame: clamped(wanted), moment: chosen, isPlaying: plays, time: exactTime })
     if (clamped(wanted) !== frame) onFrame?.(clamped(wanted))
   }
 
@@ -83,16 +96,16 @@ export function useCursor({ run, before, frame: given, onFrame, playsAtFirst }: 
     if (playsAtFirst && !prefersReducedMotion()) move(0, 0, true)
   }, [])
 
+  const isExact = time !== undefined || frame === violationFrameOf(run) || (isAtMoment && own?.moment === moment)
+  const instant = isBetweenFrames ? time : instantAt({ run, before }, frame, isExact)
   return {
     frame,
     moment,
-    instant: instantAt(
-      { run, before },
-      frame,
-      frame === violationFrameOf(run) || (isAtMoment && own?.moment === moment),
-    ),
+    instant,
+    now: time ?? timeOnClock(run, frame, instant),
     previous: isAtMoment ? moment - 1 : moment,
     toFrame: (wanted) => move(wanted, -1, false),
     toMoment: (index) => run.moments[index] && move(run.moments[index].frame, index, false),
+    toTime: (wanted) => move(frameAtTime(run, wanted), -1, false, wanted),
   }
 }

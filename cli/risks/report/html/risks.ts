@@ -63,7 +63,7 @@ function otherInstances(report: RiskReport, risk: Risk): ComponentChildren {
 
 function course({ run: { moments, frames } }: RecordedExperiment): ComponentChildren {
   const rows = moments.map(({ frame, sentence }) =>
-    el('li', el('span.time', timeText(frames.times[frame]!)), el('span', sentence.en)),
+    el('li', el('span.time', timeText(frames.times[frame]!, 'en')), el('span', sentence.en)),
   )
   return el('div.without-script', folded('Timeline', el('ol.timeline', rows)))
 }

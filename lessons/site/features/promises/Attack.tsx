@@ -1,14 +1,14 @@
 /** The cluster runs, and the learner causes faults by clicking its parts. */
 import type { ComponentChildren, JSX } from 'preact'
-import { useMemo, useRef } from 'preact/hooks'
+import { useRef } from 'preact/hooks'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import { unique } from '#engine/std/lists.ts'
-import { ClusterDrawing } from '#shared/drawing/drawing.ts'
+import type { Drawing } from '#shared/drawing/model.ts'
+import { timeOnClock } from '#shared/player/axis.ts'
 import { Card, type CardProps } from '#shared/player/card.ts'
-import { timeText } from '#shared/player/parts.ts'
-import { brokenPropertyOf, propertyStateAt } from '#shared/player/run.ts'
+import { brokenPropertyOf } from '#shared/player/run.ts'
 import { RunChart } from '#shared/player/run-chart.ts'
-import { drawingOf } from '#shared/player/run-drawing.ts'
+import { RunPicture } from '#shared/player/run-picture.ts'
 import { proseWithPods } from '#shared/player/short-names.ts'
 import { causeOf, VERDICT_LOOKS } from '#shared/player/story.ts'
 import { PLAYER_STRINGS } from '#shared/player/strings.ts'
@@ -20,6 +20,7 @@ import { prepareAttack, recordAttack, type Setting } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 import { withMoves, withTargets } from './targets.ts'
 import { type AttackState, useAttack } from './use-attack.ts'
+import { verdictAt } from './verdict.ts'
 
 type Heading = Pick<CardProps, 'verdict' | 'lead'>
 
@@ -58,13 +59,12 @@ function headingOf(props: BoardProps, state: AttackState): Heading {
   if (state.phase === 'ended')
     return {
       verdict: { look: VERDICT_LOOKS[promise.verdict], text: verdicts[promise.verdict] },
-      lead: faults.length > 0 ? strings.survived : strings.tooLate(timeText(budget.period)),
+      lead: faults.length > 0 ? strings.survived : strings.tooLate(budget.period),
     }
-  const look = propertyStateAt(promise, state.frame).type
   const isLate = faults.length < budget.max && !props.isPending
-  const watching = isLate ? strings.tooLate(timeText(budget.period)) : strings.watching
+  const watching = isLate ? strings.tooLate(budget.period) : strings.watching
   return {
-    verdict: { look, text: look === 'broken' ? verdicts.broken : strings.states[look] },
+    verdict: verdictAt(run, state.frame, language),
     lead: state.phase === 'open' ? invitation(props, state) : watching,
   }
 }
@@ -90,10 +90,7 @@ function Board(props: BoardProps): JSX.Element {
   const state = useAttack({ ...props, budget, strings, isHeld })
   const { time, mode, axis, frame, phase, moves, pending, scrubber } = state
   const isBroken = phase === 'broken'
-  const drawing = useMemo(
-    () => withMoves(withTargets(drawingOf(run, frame, language), offers[0] ?? [], strings), moves, pending),
-    [run, frame, moves, pending],
-  )
+  const adapt = (drawing: Drawing): Drawing => withMoves(withTargets(drawing, offers[0] ?? [], strings), moves, pending)
   const onAction = (_part: string, id: string): void => {
     state.make(moves.find((move) => move.id === id)!)
     // The target may stop being a button.
@@ -126,7 +123,14 @@ function Board(props: BoardProps): JSX.Element {
       actions={actions}
     >
       <div onFocusIn={({ currentTarget }) => prepareMoves(setting, state, currentTarget)}>
-        <ClusterDrawing {...{ drawing, language, onAction }} label={strings.cluster} isPaused={mode === 'paused'} />
+        <RunPicture
+          {...{ run, frame, language, adapt, onAction }}
+          now={timeOnClock(run, frame, time)}
+          onTime={state.toAct}
+          label={strings.cluster}
+          isPaused={mode === 'paused'}
+          keepsRoom
+        />
       </div>
     </Card>
   )

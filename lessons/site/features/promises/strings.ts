@@ -4,14 +4,19 @@ import type { FaultKind } from '#engine/search/faults/definitions.ts'
 import type { TargetType } from '#engine/search/faults/fault.ts'
 import type { Bilingual } from '#engine/std/bilingual.ts'
 import { counted } from '#engine/std/plural.ts'
+import type { Millis } from '#engine/std/time.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
 import { timeText } from '#shared/player/parts.ts'
 
 function boundText({ max, period, minInterval }: AttackBudget): Bilingual {
-  const gap = max > 1 && minInterval > 0 ? timeText(minInterval) : ''
+  const hasGap = max > 1 && minInterval > 0
+  const gap: Bilingual = {
+    en: hasGap ? `, at least ${timeText(minInterval, 'en')} apart` : '',
+    'zh-cn': hasGap ? `，间隔至少 ${timeText(minInterval, 'zh-cn')}` : '',
+  }
   return {
-    en: `${max === 1 ? 'one fault' : `up to ${max} faults`} in the first ${timeText(period)}${gap && `, at least ${gap} apart`}`,
-    'zh-cn': `前 ${timeText(period)} 内最多 ${max} 个故障${gap && `，间隔至少 ${gap}`}`,
+    en: `${max === 1 ? 'one fault' : `up to ${max} faults`} in the first ${timeText(period, 'en')}${gap.en}`,
+    'zh-cn': `前 ${timeText(period, 'zh-cn')}内最多 ${max} 个故障${gap['zh-cn']}`,
   }
 }
 
@@ -44,7 +49,7 @@ const EN = {
     SpotReclaim: 'Reclaim',
     NodeIsolation: 'Isolate',
   } satisfies Record<FaultKind, string>,
-  lasting: (verb: string, length: string) => `${verb} for ${length}`,
+  lasting: (verb: string, length: Millis) => `${verb} for ${timeText(length, 'en')}`,
   targets: {
     controller: 'Controllers',
     'control plane component': 'Control plane',
@@ -68,10 +73,11 @@ const EN = {
   yourTurn: (targets: string) =>
     `Time waits for you. Click ${targets} to cause a fault now, or press Play to find a better moment.`,
   watching: 'Watch how the cluster responds.',
-  tooLate: (period: string) =>
-    `Faults must start in the first ${period}, one after another. Click the chart to go back in time.`,
+  tooLate: (period: Millis) =>
+    `Faults must start in the first ${timeText(period, 'en')}, one after another. Click the chart to go back in time.`,
   survived: 'That did not break it. Press Undo to try something else, or let the search try.',
   states: { holds: 'Holding', waiting: 'Deadline running', idle: 'Not judged yet' },
+  despiteErrors: 'Holding, despite errors',
   youBrokeIt: 'You broke it.',
   faultsLeft: (count: number) => `${counted(count, 'fault')} left`,
   play: 'Play',
@@ -137,7 +143,7 @@ const EN = {
 export type PromiseStrings = typeof EN
 
 const ZH_CN: typeof EN = {
-  stages: { write: '修改条件', attack: '攻击它', search: '让搜索试试', repair: '修复它' },
+  stages: { write: '修改条件', attack: '攻击它', search: '自动搜索', repair: '修复它' },
   verbs: {
     NodeCrash: '断电',
     NodeDrain: '腾空',
@@ -165,7 +171,7 @@ const ZH_CN: typeof EN = {
     SpotReclaim: '回收',
     NodeIsolation: '隔离',
   },
-  lasting: (verb, length) => `${verb} ${length}`,
+  lasting: (verb, length) => `${verb} ${timeText(length, 'zh-cn')}`,
   targets: {
     controller: '控制器',
     'control plane component': '控制平面',
@@ -187,9 +193,10 @@ const ZH_CN: typeof EN = {
   invitation: (count, targets) => `你可以制造 ${count} 个故障。点击${targets}来试着打破承诺。`,
   yourTurn: (targets) => `时间已停下等你。点击${targets}即可在此刻制造故障，也可以按“播放”等待更好的时机。`,
   watching: '看看集群如何应对。',
-  tooLate: (period) => `故障必须在前 ${period} 内依次开始。点击图表可以回到之前的时刻。`,
-  survived: '承诺没有被打破。按“撤销”换一种方法，或者让搜索试试。',
-  states: { holds: '成立中', waiting: '期限计时中', idle: '尚未判定' },
+  tooLate: (period) => `故障必须在前 ${timeText(period, 'zh-cn')}内依次开始。点击图表可以回到之前的时刻。`,
+  survived: '承诺没有被打破。按“撤销”换一种方法，或者按“自动搜索”。',
+  states: { holds: '目前成立', waiting: '期限计时中', idle: '尚未判定' },
+  despiteErrors: '有错误，但仍成立',
   youBrokeIt: '你打破了承诺。',
   faultsLeft: (count) => `还剩 ${count} 个故障`,
   play: '播放',

@@ -2,7 +2,6 @@
 import type { Fault } from '#engine/search/faults/catalogue.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { type Action, type Box, type Drawing, isArea, itemsOf, type Link, type Target } from '#shared/drawing/model.ts'
-import { timeText } from '#shared/player/parts.ts'
 import { partIdOf } from '#shared/player/run-drawing.ts'
 import type { OfferedFault } from '../player/attacked-run.ts'
 import type { PromiseStrings } from './strings.ts'
@@ -25,7 +24,7 @@ export const movesOf = (
     return targets.flatMap((target) =>
       lengths.map((duration) => {
         const verb = strings.verbs[settings.fault]
-        const label = lengths.length > 1 ? strings.lasting(verb, timeText(duration)) : verb
+        const label = lengths.length > 1 ? strings.lasting(verb, duration) : verb
         return {
           id: `${settings.fault} ${target} ${duration}`,
           part: isShared ? targetType : partIdOf(target),

@@ -33,6 +33,8 @@ export interface AttackState extends Clock {
   /** The faults that a move would lead to. */
   readonly faultsAfter: (move: Move) => readonly PlannedFault[]
   readonly make: (move: Move) => void
+  /** Waits just after the act that happens at this time. */
+  readonly toAct: (time: Millis) => void
   readonly undo: () => void
   readonly togglePlay: () => void
 }
@@ -78,6 +80,7 @@ export function useAttack(setting: AttackSetting): AttackState {
       setFaults(faultsAfter(move))
       setClock({ time: room.at + SAME_TIME, mode: 'playing' })
     },
+    toAct: (wanted) => goTo(wanted + SAME_TIME),
     undo(): void {
       if (faults.length === 0) return
       setLatest(undefined)

@@ -9,6 +9,7 @@ import {
 } from '../../../../conditions/functions/syntax.ts'
 import { isTrafficMetric, type TrafficQuery, trafficCallsIn } from '../../../../conditions/functions/traffic-queries.ts'
 import type { Call, Node } from '../../../../lang/cel/parser.ts'
+import { chineseDuration } from '../../../../std/chinese-duration.ts'
 import { formatDuration } from '../../../../std/duration.ts'
 import type { Millis } from '../../../../std/time.ts'
 import { pluralOfKind } from '../../../model/check-result.ts'
@@ -60,11 +61,14 @@ function metricPhrase(query: TrafficQuery): Sentence {
     case 'failedRequests':
       return phrase(`failed requests of ${name}`, `${name} 的失败请求数`)
     case 'errorRate':
-      return phrase(`error rate of ${name} over ${time}`, `${name} 在 ${time} 内的错误率`)
+      return phrase(`error rate of ${name} over ${time}`, `${name} 在 ${chineseDuration(time)}内的错误率`)
     case 'latency':
-      return phrase(`${percentile} latency of ${name} over ${time}`, `${name} 在 ${time} 内的 ${percentile} 延迟`)
+      return phrase(
+        `${percentile} latency of ${name} over ${time}`,
+        `${name} 在 ${chineseDuration(time)}内的 ${percentile} 延迟`,
+      )
     case 'throughput':
-      return phrase(`throughput of ${name} over ${time}`, `${name} 在 ${time} 内的吞吐量`)
+      return phrase(`throughput of ${name} over ${time}`, `${name} 在 ${chineseDuration(time)}内的吞吐量`)
   }
 }
 

@@ -17,7 +17,7 @@ test.each([
   [
     'eventually: rolledOut(), within: 30s',
     'Within 30s: every workload is rolled out',
-    '30s 内：所有工作负载已完成上线',
+    '30 秒内：所有工作负载已完成上线',
   ],
   ['never: "pods.size() != 1"', 'Never: `pods.size() != 1`', '绝不允许：`pods.size() != 1`'],
   ['name: web is up, always: ready', 'web is up', 'web is up'],

@@ -1,0 +1,116 @@
+/** Adds the actors of a run to the drawing of one frame, with what they do and wait for at one time. */
+import { stateAt } from '#engine/check/model/run-frames.ts'
+import type { Subject } from '#engine/cluster/acts/act.ts'
+import { type Millis, seconds } from '#engine/std/time.ts'
+import type { ActListProps } from '../drawing/acts/act-list.ts'
+import { type Activity, type DrawnActor, drawnActor, type ShownActor } from '../drawing/acts/drawn-actors.ts'
+import { type Area, type Box, type Drawing, type Item, isArea, itemsOf } from '../drawing/model.ts'
+import { DRAWING_STRINGS } from './drawing-strings.ts'
+import { type DrawnFrame, faultOn, nodeIdOf } from './drawn-faults.ts'
+import { versionOf } from './drawn-pods.ts'
+import type { Room, RunCast } from './run-cast.ts'
+import { podNameOf } from './short-names.ts'
+
+export interface DrawnInstant extends DrawnFrame {
+  /** From the time of the frame to just before that of the next. */
+  readonly now: Millis
+}
+
+/** For so long after an act, its actor still points at its object. */
+const ACTING: Millis = seconds(1)
+
+/** In pixels. A narrower picture has room for one actor beside a Service. */
+const WIDTH_FOR_TWO_ACTORS = 480
+/** In pixels. A narrower node has no room for the messages of its kubelet. */
+const NODE_WIDTH_FOR_KUBELET = 160
+
+const isNode = (item: Item): item is Area => isArea(item) && item.kind === 'Node'
+
+/** The drawing may be that of any frame. Where Pods are only tiles, nobody could tell which of them a kubelet speaks of. */
+export function roomIn(drawing: Drawing, width: number): Room {
+  const nodes = itemsOf(drawing).filter(isNode)
+  if (nodes.length === 0) return { central: 0, hasKubelets: false }
+  return {
+    central: width < WIDTH_FOR_TWO_ACTORS ? 1 : 2,
+    hasKubelets: width / nodes.length >= NODE_WIDTH_FOR_KUBELET && !nodes.some(({ isDense }) => isDense),
+  }
+}
+
+/** The first frame precedes everything that happens at time 0. */
+function activityAt(at: DrawnInstant, cast: RunCast): Activity {
+  const { run, frame, now } = at
+  const hasBegun = (one: { readonly at: Millis }): boolean => one.at <= now && (frame > 0 || now > 0)
+  const steps = cast.steps.filter(hasBegun)
+  const stoppedNodes = run.frames.nodes.filter(
+    (node) => stateAt(node, frame)?.isDown || faultOn(at, node.label) === 'KubeletCrash',
+  )
+  return {
+    now,
+    steps,
+    isActing: steps.length > 0 && now - steps.at(-1)!.at < ACTING,
+    waits: cast.waits.filter((wait) => wait.at <= now && now < wait.endedAt),
+    stopped: stoppedNodes.map(({ label }) => label),
+  }
+}
+
+function nameOf(at: DrawnFrame, { kind, key }: Subject): string {
+  if (kind === 'Pod') return podNameOf(key, at.run)
+  if (kind === 'Node') return key
+  if (kind !== 'ReplicaSet') return `${kind} ${key}`
+  const revision = key.replace(/-(?=[^-]*$)/, ' ')
+  return DRAWING_STRINGS[at.language].replicaSet(versionOf(at, revision))
+}
+
+/** The actors with what they need to speak. They point only at what is drawn with its name. */
+export function speakersAt(at: DrawnInstant, cast: RunCast, drawing: Drawing): ActListProps {
+  const { run, language } = at
+  const areas = itemsOf(drawing).filter(isArea)
+  const named = areas.flatMap((area) => [area, ...(area.isDense ? [] : area.boxes)])
+  const targetOf = ({ kind, key }: Subject): string | undefined => {
+    const id = kind === 'Node' ? nodeIdOf(run, key) : key
+    return named.find((item) => item?.id === id && item.kind === kind)?.id
+  }
+  const kubelets = areas.filter(isNode).map(({ name }): ShownActor => ({ name: 'kubelet', node: name }))
+  return {
+    actors: [...cast.central.map((name) => ({ name })), ...(cast.hasKubelets ? kubelets : [])],
+    context: { language, activity: activityAt(at, cast), nameOf: (subject) => nameOf(at, subject), targetOf },
+  }
+}
+
+/** An actor above the nodes appears when it first has something to say. */
+const hiddenWhileIdle = (box: Box): Box => (box.actor!.state === 'idle' ? { ...box, emphasis: 'hidden' } : box)
+
+/** Keeps the place of an actor, so that the picture stays as it is when another run has more of them. */
+const freePlace = (index: number): Box => ({
+  id: `Place of actor ${index}`,
+  kind: 'Actor',
+  name: '',
+  emphasis: 'hidden',
+  actor: { icon: '', state: 'idle' },
+})
+
+/** The actors share the row above the nodes with a single box, such as a Service. Otherwise they get a row of their own. */
+function withActorRow(rows: Drawing['rows'], actors: readonly Box[]): Drawing['rows'] {
+  const [first, second] = actors
+  if (!first) return rows
+  const nodeRow = rows.findIndex((row) => row.some(isNode))
+  const above = rows[nodeRow - 1]
+  if (above?.length !== 1) return rows.toSpliced(nodeRow, 0, actors)
+  return rows.with(
+    nodeRow - 1,
+    second ? [{ ...first, at: 0 }, ...above, { ...second, at: 1 }] : [...above, { ...first, at: 1 }],
+  )
+}
+
+/** It keeps at least `places` places for actors above the nodes. */
+export function withActors(drawing: Drawing, { actors, context }: ActListProps, places = 0): Drawing {
+  const drawn = actors.map((shown): ShownActor & DrawnActor => ({ ...shown, ...drawnActor(context, shown) }))
+  const central = drawn.filter(({ node }) => node === undefined).map(({ box }) => hiddenWhileIdle(box))
+  const row = Array.from({ length: Math.max(places, central.length) }, (_, index) => central[index] ?? freePlace(index))
+  const withKubelet = (item: Item): Item =>
+    isNode(item) ? { ...item, resident: drawn.find(({ node }) => node === item.name)?.box } : item
+  return {
+    rows: withActorRow(drawing.rows, row).map((items) => items.map(withKubelet)),
+    links: [...drawing.links, ...drawn.flatMap(({ links }) => links)],
+  }
+}

@@ -1,0 +1,130 @@
+/** Chooses the few actors that matter for a recorded run, and numbers their acts. The choice is the same in every frame. */
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { Involvement, RunActivity } from '#engine/check/model/run-activity.ts'
+import type { Act, Actor, Subject, Wait } from '#engine/cluster/acts/act.ts'
+import { unique } from '#engine/std/lists.ts'
+import type { Millis } from '#engine/std/time.ts'
+import { CAST, type CastName, castNameOf, isRoutine } from '../drawing/acts/cast.ts'
+import { stepFor } from '../drawing/acts/group-acts.ts'
+import type { ActStep } from '../drawing/acts/steps.ts'
+import type { ActivityType } from '../drawing/acts/strings.ts'
+import { violationFrameOf } from './run.ts'
+
+export interface TimedStep extends ActStep {
+  /** When it is complete, and so are all steps before it. */
+  readonly at: Millis
+}
+
+export interface TimedWait extends Wait {
+  /** The period in which the actor really waits. */
+  readonly at: Millis
+  readonly endedAt: Millis
+}
+
+export interface RunCast {
+  /** The actors that stand above the nodes, in the order of their first appearance. */
+  readonly central: readonly CastName[]
+  /** Each node shows its kubelet. */
+  readonly hasKubelets: boolean
+  readonly steps: readonly TimedStep[]
+  /** The one that ends first comes first. */
+  readonly waits: readonly TimedWait[]
+}
+
+/** How many actors a picture can take without becoming crowded. */
+export interface Room {
+  readonly central: number
+  readonly hasKubelets: boolean
+}
+
+/**
+ * What explains a run best comes first: a long wait, then a decision about a Pod, and then the routine that follows each new Pod. An
+ * actor that does none of these is not drawn.
+ */
+const TELLING: readonly ActivityType[] = [
+  'heartbeat',
+  'toleration',
+  'mark-silent',
+  'find-no-node',
+  'stabilization',
+  'proxy-sync',
+  'evict',
+  'delete',
+  'create',
+  'scale',
+  'unroute',
+  'bind',
+  'route',
+]
+
+const actorOf = ({ role, actor }: Involvement): Actor => ({ role, name: actor })
+
+const subjectOf = ({ kind, label }: Involvement): Subject => ({ kind, key: label })
+
+/** One act or one wait. */
+interface Appearance {
+  readonly name: CastName | undefined
+  readonly type: ActivityType
+  readonly at: Millis
+}
+
+const appearancesIn = ({ acts, waits }: RunActivity): readonly Appearance[] =>
+  [
+    ...acts.map((act) => ({ name: castNameOf(actorOf(act)), type: act.does.type, at: act.at })),
+    ...waits.map((wait) => ({ name: castNameOf(actorOf(wait)), type: wait.reason.type, at: wait.at })),
+  ].sort((one, other) => one.at - other.at)
+
+/**
+ * What happens up to the violation ranks before what follows it. The target of a fault has a box already, and kube-proxy matters only
+ * if the picture has a Service.
+ */
+function centralActors(run: RecordedRun, appearances: readonly Appearance[], count: number): readonly CastName[] {
+  const violation = run.frames.times[violationFrameOf(run) ?? -1] ?? Number.POSITIVE_INFINITY
+  const rankOf = ({ type, at }: Appearance): number => TELLING.indexOf(type) + (at > violation ? TELLING.length : 0)
+  const isHit = (name: CastName): boolean =>
+    run.markers.some(({ fault, effect }) => !effect && fault && CAST[name].programs.includes(fault.target))
+  const hasService = run.frames.parts.some(({ changes }) => changes[0]?.state?.kind === 'Service')
+  const namesIn = (some: readonly Appearance[]): readonly CastName[] => unique(some.flatMap(({ name }) => name ?? []))
+  const telling = appearances.filter(({ name, type }) => name !== 'kubelet' && TELLING.includes(type))
+  const chosen = namesIn(telling.toSorted((one, other) => rankOf(one) - rankOf(other)))
+    .filter((name) => !isHit(name) && (name !== 'kube-proxy' || hasService))
+    .slice(0, count)
+  return namesIn(appearances).filter((name) => chosen.includes(name))
+}
+
+function stepsOf(acts: readonly Act[]): readonly TimedStep[] {
+  const groups: { readonly acts: Act[] }[] = []
+  for (const act of acts) {
+    const group = groups[stepFor(groups, act)]
+    if (group) group.acts.push(act)
+    else groups.push({ acts: [act] })
+  }
+  let at = 0
+  return groups.map((group, index) => {
+    at = Math.max(at, group.acts.at(-1)!.at)
+    return { ...group, number: index + 1, at }
+  })
+}
+
+const NO_ACTIVITY: RunActivity = { acts: [], waits: [], omitted: 0 }
+
+export function castOf(run: RecordedRun, room: Room): RunCast {
+  const { activity = NO_ACTIVITY } = run
+  const appearances = appearancesIn(activity)
+  const central = centralActors(run, appearances, room.central)
+  const hasKubelets = room.hasKubelets && appearances.some(({ name }) => name === 'kubelet')
+  const isShown = (actor: Actor, type: ActivityType): boolean => {
+    const name = castNameOf(actor)
+    if (name !== 'kubelet') return central.some((one) => one === name)
+    // A drawing has each Pod once, so it cannot show that a kubelet learns of one.
+    return hasKubelets && !isRoutine(actor, type) && type !== 'receive'
+  }
+  const acts = activity.acts
+    .map((act): Act => ({ at: act.at, actor: actorOf(act), action: act.does, subject: subjectOf(act) }))
+    .filter(({ actor, action }) => isShown(actor, action.type))
+  const waits = activity.waits
+    .map((wait): TimedWait => ({ ...wait, actor: actorOf(wait), subject: subjectOf(wait) }))
+    .filter(({ actor, reason }) => isShown(actor, reason.type))
+    .sort((one, other) => one.until - other.until)
+  return { central, hasKubelets, steps: stepsOf(acts), waits }
+}

@@ -1,0 +1,116 @@
+import { h } from 'preact'
+import { renderToString } from 'preact-render-to-string'
+import { expect, test } from 'vitest'
+import { playPlan } from '#engine/check/specs/playback/play.ts'
+import { fault, ONE_READY, PLAN, PROBED, STORIES, sourceOf, web } from '#engine/check/specs/playback/story/fixtures.ts'
+import '#engine/parts/index.ts'
+import { layoutOf } from '../drawing/layout.ts'
+import { itemsOf } from '../drawing/model.ts'
+import { roomIn, speakersAt, withActors } from './drawn-cast.ts'
+import { frameAtTime } from './run.ts'
+import { castOf } from './run-cast.ts'
+import { drawingOf } from './run-drawing.ts'
+import { RunPicture } from './run-picture.ts'
+
+const recorded = (spec, objects) => playPlan(sourceOf(spec, objects), PLAN).untried
+const story = (name) => playPlan(STORIES.find((one) => one.name === name).source, PLAN).untried
+const ANSWERS = [{ always: "answers('http://web/')" }]
+const RESTART = [{ run: 'kubectl rollout restart deploy/web' }]
+
+const POWER_CUT = recorded({ steps: [fault('NodeCrash', 'node-1', '7m')], expect: ANSWERS }, web({ replicas: 2 }))
+const ROLLOUT = recorded({ steps: RESTART, expect: ANSWERS }, web({ replicas: 2, container: PROBED }))
+
+function pictureAt(run, now, { width = 640, frame = frameAtTime(run, now), places = 0 } = {}) {
+  const cluster = drawingOf(run, frame, 'en')
+  const cast = castOf(run, roomIn(cluster, width))
+  return withActors(cluster, speakersAt({ run, frame, now, language: 'en' }, cast, cluster), places)
+}
+
+const actorsIn = (drawing) => itemsOf(drawing).filter(({ actor, emphasis }) => actor && emphasis !== 'hidden')
+const saidAt = (...args) => actorsIn(pictureAt(...args)).map(({ name, status }) => `${name}: ${status}`)
+const violationOf = ({ frames }) => frames.times[frames.violationFrame]
+const centralOf = (run, width = 640) => castOf(run, roomIn(drawingOf(run, 0, 'en'), width)).central
+
+test('after a power cut, the node controller counts down twice, and the record of the Pod is out of date meanwhile', () => {
+  const cut = violationOf(POWER_CUT)
+  const timeLeftAt = (now) =>
+    actorsIn(pictureAt(POWER_CUT, now)).find(({ name }) => name === 'Node controller').actor.timeLeft
+  expect(timeLeftAt(cut + 10_000) - timeLeftAt(cut + 20_000)).toBeCloseTo(10 / 50)
+  expect(saidAt(POWER_CUT, cut)).toContain('kubelet: is not running')
+  expect(pictureAt(POWER_CUT, cut).links).toContainEqual(expect.objectContaining({ type: 'wait', to: 'node-1' }))
+  expect(saidAt(POWER_CUT, cut + 120_000).join()).toMatch(/Node controller: .*evicts web A in 3:\d\d/)
+  const outdatedAt = (now) =>
+    itemsOf(pictureAt(POWER_CUT, now)).flatMap(({ isOutdated, name }) => (isOutdated ? name : []))
+  expect([cut - 1, cut, cut + 120_000].map(outdatedAt)).toEqual([[], ['web A'], []])
+})
+
+test('in a rollout that fails, the kubelet has sent SIGTERM while kube-proxy has yet to learn', () => {
+  const said = saidAt(ROLLOUT, violationOf(ROLLOUT)).join('\n')
+  expect(said).toMatch(/ReplicaSet controller: .*deletes web A/)
+  expect(said).toMatch(/kubelet: .*web A to stop \(SIGTERM\)/)
+  expect(said).toMatch(/kube-proxy: learns about .* only in 1 s/)
+})
+
+test('an actor points at its object only just after its act', () => {
+  const arrowsAt = (now) => pictureAt(ROLLOUT, now).links.filter(({ type }) => type === 'act')
+  const last = castOf(ROLLOUT, { central: 2, hasKubelets: true }).steps.at(-1)
+  expect(arrowsAt(violationOf(ROLLOUT))).toHaveLength(1)
+  expect(actorsIn(pictureAt(ROLLOUT, last.at + 1000)).map(({ actor }) => actor.state)).not.toContain('acting')
+})
+
+test('no actor has acted in the first frame, even if a fault is at time 0', () => {
+  const run = playPlan(sourceOf({ duration: '5s', expect: ONE_READY }, web()), {
+    ...PLAN,
+    faults: [
+      { at: 0, fault: 'NodeDrain', target: 'node-1', duration: 5000 },
+      { at: 0, fault: 'NodeDrain', target: 'node-2', duration: 5000 },
+    ],
+  }).untried
+  expect(run.activity.acts).not.toEqual([])
+  expect(actorsIn(pictureAt(run, 0, { frame: 0 })).filter(({ actor }) => actor.state !== 'idle')).toEqual([])
+})
+
+test('the actors that explain the run are chosen, and fewer on a phone', () => {
+  expect(centralOf(POWER_CUT, 360)).toEqual(['node-controller'])
+  expect(centralOf(ROLLOUT)).toEqual(['replicaset-controller', 'kube-proxy'])
+  expect(centralOf(ROLLOUT, 360)).toEqual(['kube-proxy'])
+  expect(centralOf(story('two-drains'))).not.toContain('kube-proxy')
+  expect(centralOf(story('static-rule'))).toEqual([])
+  const steps = [{ run: 'kubectl cordon node-1 node-2; kubectl scale deploy/web --replicas=2' }]
+  expect(centralOf(recorded({ steps, expect: ONE_READY }, web()), 360)).toEqual(['scheduler'])
+})
+
+test.each([360, 640])('at %d pixels, nothing but Pods moves during a run', (width) => {
+  for (const run of [POWER_CUT, ROLLOUT, story('two-drains')]) {
+    const placesOf = (now, frame) => {
+      const { height, places } = layoutOf(pictureAt(run, now, { width, frame }), width)
+      const fixed = [...places.values()].filter(({ item }) => item.actor || item.kind === 'Node')
+      return JSON.stringify([height, fixed.map(({ y }) => y)])
+    }
+    expect(new Set(run.frames.times.map(placesOf)).size).toBe(1)
+  }
+})
+
+test('the picture of an attack has the same height with and without a fault', () => {
+  const heightOf = (run) => {
+    const props = { run, frame: 0, now: 0, language: 'en', label: '', keepsRoom: true }
+    return renderToString(h(RunPicture, props)).match(/<svg width="100%" height="(\d+)"/)[1]
+  }
+  expect(heightOf(recorded({ expect: ANSWERS }, web({ replicas: 2 })))).toBe(heightOf(POWER_CUT))
+})
+
+test('with many Pods, there is one line to each node, no arrow and no kubelet', () => {
+  const run = recorded({ steps: [fault('PodDeletion')], expect: ANSWERS }, web({ replicas: 30 }))
+  for (const now of run.frames.times) {
+    const drawing = pictureAt(run, now)
+    expect(drawing.links.map(({ to }) => to).toSorted()).toEqual(['Service web', 'node-1', 'node-2'])
+    expect(actorsIn(drawing).map(({ name }) => name)).not.toContain('kubelet')
+  }
+  const { links } = drawingOf(run, run.frames.violationFrame, 'en')
+  expect(links.map(({ type }) => type).toSorted()).toEqual(['failing', 'failing', 'flowing'])
+})
+
+test('the picture counts the acts that were left out', () => {
+  const run = { ...ROLLOUT, activity: { ...ROLLOUT.activity, omitted: 7 } }
+  expect(itemsOf(drawingOf(run, 0, 'en')).at(-1)).toMatchObject({ name: 'Not shown', status: '7 more acts' })
+})
