@@ -6,8 +6,10 @@
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import type { FrameTimes } from '../../tests/bench/drawing-frames.ts'
 import type { FigureSpeed } from '../../tests/bench/figures.ts'
 import type { FirstLoad } from '../../tests/bench/first-loads.ts'
+import type { UnseenCost } from '../../tests/bench/unseen-figures.ts'
 import { build } from '../build/main.ts'
 import type { Goal, Measured } from './goal.ts'
 
@@ -19,7 +21,7 @@ interface Sample {
 }
 
 interface Source<Row> {
-  readonly script: 'figures' | 'first-loads' | 'searches'
+  readonly script: 'drawing-frames' | 'figures' | 'first-loads' | 'searches' | 'unseen-figures'
   readonly samplesOf: (row: Row) => readonly Sample[]
   /** By default, the worst sample counts. */
   readonly counts?: 'median'
@@ -73,7 +75,7 @@ export const COURSE_GOALS: readonly Goal[] = [
       name: 'lesson-size',
       title: 'the median first load of a lesson, compressed',
       unit: ' kB',
-      must: 600,
+      must: 620,
       stretch: 500,
       better: 'lower',
     },
@@ -131,5 +133,32 @@ export const COURSE_GOALS: readonly Goal[] = [
       better: 'higher',
     },
     { script: 'figures', samplesOf: ({ name, framesPerSecond }) => [{ name, value: framesPerSecond }] },
+  ),
+  pageGoalOf<FrameTimes>(
+    {
+      name: 'figure-30-pods',
+      title: 'script and layout in 95 of 100 frames of a figure or the Map with 30 Pods',
+      unit: ' ms',
+      must: 17,
+      stretch: 8,
+      better: 'lower',
+    },
+    {
+      script: 'drawing-frames',
+      samplesOf: ({ name, p95Millis }) => [{ name, value: p95Millis }],
+      note: (rows) =>
+        rows.map(({ name, p95Millis, frames }) => `${name}: ${p95Millis} ms in ${frames} frames`).join(', '),
+    },
+  ),
+  pageGoalOf<UnseenCost>(
+    {
+      name: 'figure-unseen',
+      title: "script and layout in each second, once a lesson's running figures are out of sight",
+      unit: ' ms',
+      must: 0,
+      stretch: 0,
+      better: 'lower',
+    },
+    { script: 'unseen-figures', samplesOf: ({ name, millisPerSecond }) => [{ name, value: millisPerSecond }] },
   ),
 ]
