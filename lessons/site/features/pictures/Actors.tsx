@@ -4,7 +4,6 @@ import { ACT_STRINGS } from '#shared/drawing/acts/strings.ts'
 import { ClusterDrawing } from '#shared/drawing/drawing.ts'
 import type { Box } from '#shared/drawing/model.ts'
 import type { Language } from '../../platform/language.ts'
-import '../../../shared/drawing/drawing.css'
 
 interface ActorsProps {
   readonly actors: readonly Box[]

@@ -6,7 +6,6 @@ import type { PictureView, ViewProps } from '../picture.ts'
 import type { ConfigValues } from './data.ts'
 import { configDrawing, shortened } from './drawing.ts'
 import { STRINGS } from './strings.ts'
-import '../../../../shared/drawing/drawing.css'
 import '../pictures.css'
 
 const Graphic = (props: ViewProps<ConfigValues>) => (

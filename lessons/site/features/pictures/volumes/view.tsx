@@ -11,7 +11,6 @@ import { volumesDrawing } from './drawing.ts'
 import { STRINGS, type VolumeStrings } from './strings.ts'
 import { VolumeRules } from './VolumeRules.tsx'
 import { shortened, toneOf } from './wording.ts'
-import '../../../../shared/drawing/drawing.css'
 import '../pictures.css'
 
 interface Localized {
