@@ -14,6 +14,7 @@ import { getOwn } from '../../std/own.ts'
 import { shellWord } from '../../std/shell-word.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { absenceCause } from '../lookup/absence.ts'
+import { fullNameOf } from '../lookup/shortened-name.ts'
 import type { NearObject } from '../model/causes/commands.ts'
 import type { Chain, Evidence } from '../model/chain.ts'
 import { inNamespace, kubectlShows } from '../model/evidence.ts'
@@ -129,6 +130,11 @@ export function nearObject(
 
   const siblings = objectsOf(store, resource, namespace)
   const pods = resource === 'pods' ? siblings : []
+  const full = fullNameOf(
+    name,
+    pods.map(({ metadata }) => metadata.name),
+  )
+  if (full) return [{ type: 'shortened-name', pod: full }, listShows('pods', namespace, full)]
   const other = namespace ? commonObjectNamed(attempt, name) : undefined
   const ownPod = other && pods.find((one) => topWorkloadOf(inquiry.world, one) === other)?.metadata.name
   if (other && ownPod)

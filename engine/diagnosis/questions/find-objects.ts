@@ -5,6 +5,7 @@ import { kindsIn } from '../../apiserver/resources.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { similarName } from '../../std/similar-name.ts'
+import { fullNameOf } from '../lookup/shortened-name.ts'
 import type { ObjectReference } from '../model/subject.ts'
 import type { QuestionError } from './question.ts'
 
@@ -68,6 +69,9 @@ export function findObjects(
     kind: kind?.kind,
     namespace: kind?.namespaced === false ? undefined : namespace,
     elsewhere: all.find((object) => object.name === name)?.namespace,
-    similar: similarName(name, names) ?? (kind && names.find((other) => other.startsWith(`${name}-`))),
+    similar:
+      fullNameOf(name, names) ??
+      similarName(name, names) ??
+      (kind && names.find((other) => other.startsWith(`${name}-`))),
   }
 }

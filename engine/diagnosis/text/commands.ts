@@ -121,6 +121,11 @@ function missingObjectInEnglish({
         statement: `${missing}, but there is ${code(near.name)}.`,
         fix: `Use ${code(near.name)} if you meant that one.`,
       }
+    case 'shortened-name':
+      return {
+        statement: `${missing}: that is the shortened name that the Map shows, and kubectl needs the full one.`,
+        fix: `Use ${code(near.pod)}.`,
+      }
     case 'replaced':
       return {
         statement: `${missing}: the Pods of ${near.kind} ${code(near.owner)} have other names, because each new Pod gets a new one.`,
@@ -165,6 +170,11 @@ function missingObjectInChinese({
       }
     case 'similar-name':
       return { statement: `${missing}，但有 ${code(near.name)}。`, fix: `如果指的是它，请使用 ${code(near.name)}。` }
+    case 'shortened-name':
+      return {
+        statement: `${missing}：这是拓扑图上显示的缩写名称，而 kubectl 需要完整的名称。`,
+        fix: `请使用 ${code(near.pod)}。`,
+      }
     case 'replaced':
       return {
         statement: `${missing}：${near.kind} ${code(near.owner)} 的 Pod 现在是别的名称，因为每个新 Pod 都会得到新名称。`,

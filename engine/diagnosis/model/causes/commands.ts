@@ -196,6 +196,8 @@ export type NearObject =
   | { readonly type: 'in-file'; readonly path: string }
   | { readonly type: 'deleted' }
   | { readonly type: 'similar-name'; readonly name: string }
+  /** The name was copied from a drawing, which shortens it to `web…55dzf`. */
+  | { readonly type: 'shortened-name'; readonly pod: string }
   | { readonly type: 'replaced'; readonly kind: string; readonly owner: string; readonly pod: string }
 
 export type DrainObstacle = 'daemon-set' | 'local-storage' | 'no-controller'
