@@ -32,6 +32,13 @@ function circle({ icon, state, timeLeft }: ActorLook): ComponentChildren {
   )
 }
 
+/** A name such as `web A`, `web…55dzf` or `node-1`. */
+const NAME = /([a-z][\w-]* [A-Z]{1,2}\b|\w+(?:[-…]\w+)+)/
+
+/** A line does not break inside a name, unless the name is longer than the line. */
+const withWholeNames = (message: string): ComponentChildren =>
+  message.split(NAME).map((part, index) => (index % 2 === 1 ? el('span.drawing-whole', part) : part))
+
 export const actorContent = ({ name, status }: Box, look: ActorLook): ComponentChildren => [
   circle(look),
   el('span.drawing-name', name),
@@ -41,6 +48,6 @@ export const actorContent = ({ name, status }: Box, look: ActorLook): ComponentC
       'span',
       { class: 'drawing-message', 'data-state': look.state },
       look.number !== undefined && [el('b', look.number), ' '],
-      status,
+      withWholeNames(status),
     ),
 ]

@@ -78,8 +78,18 @@ function podName(name: string): ComponentChildren {
   return el('span.drawing-name.is-split', el('span', start), el('span', name.slice(start.length)))
 }
 
+/** The smallest text is this much narrower than the usual one. */
+const TIGHT_TEXT = 0.76
+
+/** A Pod that is too narrow for its state has a sign instead. Its tooltip still has the word. The start of a failure says more than a sign. */
+function fittingStatus(box: Box, width: number): string | undefined {
+  const isCut = box.kind === 'Pod' && box.tone !== 'bad' && TIGHT_TEXT * statusWidth(box) > width - GAP / 2
+  return isCut ? TILE_SIGNS[box.tone ?? 'normal'] || '·' : box.status
+}
+
 function boxContent(box: Box, width: number): ComponentChildren {
-  const { kind, caption, name, status, lines, parts = [], tone = 'normal' } = box
+  const { kind, caption, name, lines, parts = [], tone = 'normal' } = box
+  const status = fittingStatus(box, width)
   if (box.actor) return actorContent(box, box.actor)
   if (width < MIN_WIDTH_FOR_TEXT) return el('span.drawing-status', TILE_SIGNS[tone])
   return spaced(
@@ -121,7 +131,7 @@ const paintOf = (item: Item): Attributes => ({
   'data-shape': shapeOfItem(item),
   'data-outdated': (!isArea(item) && item.isOutdated) || undefined,
   'data-ink': item.tone ?? 'normal',
-  'data-colour': isArea(item) || item.colour === undefined ? undefined : item.colour % COLOURS,
+  'data-colour': item.colour === undefined ? undefined : item.colour % COLOURS,
   'data-emphasis': item.emphasis,
 })
 

@@ -99,7 +99,9 @@ export interface Part extends Pick<Labelled, 'name' | 'caption' | 'status' | 'to
  * Holds boxes. Areas of the kinds `Node`, `Area` and `Row` share the whole width of their row, and others are as wide as their
  * content. Only a `Node` is beige. A `Row` only arranges its boxes, and has neither a frame nor a name.
  */
-export interface Area extends Labelled {
+export interface Area extends Labelled, Pick<Box, 'colour'> {
+  /** Makes it a card: this is the record of a workload, around the Pods that it owns. */
+  readonly isRecord?: boolean | undefined
   /** An undefined entry keeps a place free, so that no box moves when another comes or goes. */
   readonly boxes: readonly (Box | undefined)[]
   /**
@@ -180,9 +182,9 @@ export type Shape = 'Actor' | 'Card' | 'Pod' | 'Program' | 'Service' | 'Disk' | 
 const PROGRAM_KINDS = ['Client', 'Component', 'Container', 'Note']
 
 export function shapeOfItem(item: Item): Shape {
+  if (item.isRecord) return 'Card'
   if (isArea(item)) return item.kind === 'Node' ? 'Node' : 'Group'
   if (item.actor) return 'Actor'
-  if (item.isRecord) return 'Card'
   if (item.kind === 'Pod' || item.kind === 'Service') return item.kind
   if (isDisk(item)) return 'Disk'
   return PROGRAM_KINDS.includes(item.kind) ? 'Program' : 'Card'

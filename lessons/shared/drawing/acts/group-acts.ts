@@ -17,13 +17,13 @@ const COLLECTIVE_TYPES: readonly Action['type'][] = ['create', 'delete', 'bind',
 const areAlike = (a: Action, b: Action): boolean =>
   a.type === b.type && (COLLECTIVE_TYPES.includes(a.type) || jsonEquals(a, b))
 
-function continuesStep({ acts }: Group, act: Act): boolean {
+function continuesStep({ acts }: Group, act: Act, maxGap: Millis): boolean {
   const last = acts.at(-1)!
   return (
     areAlike(last.action, act.action) &&
     last.subject.kind === act.subject.kind &&
     castNameOf(last.actor) === castNameOf(act.actor) &&
-    act.at - last.at <= IMMEDIATE
+    act.at - last.at <= maxGap
   )
 }
 
@@ -31,8 +31,8 @@ function continuesStep({ acts }: Group, act: Act): boolean {
  * The index of the step that the act belongs to, or -1. The chains of several Pods overlap, so that need not be the last step. But an
  * act never moves in front of one that may have caused it, which is one on the same object or on another kind.
  */
-export function stepFor(steps: readonly Group[], act: Act): number {
-  const index = steps.findLastIndex((step) => continuesStep(step, act))
+export function stepFor(steps: readonly Group[], act: Act, maxGap = IMMEDIATE): number {
+  const index = steps.findLastIndex((step) => continuesStep(step, act, maxGap))
   const mayHaveCaused = ({ subject }: Act): boolean =>
     subject.kind !== act.subject.kind || subject.key === act.subject.key
   return steps.slice(index + 1).some(({ acts }) => acts.some(mayHaveCaused)) ? -1 : index

@@ -23,17 +23,21 @@ export interface StepInRun extends ActStep {
   readonly after: World
 }
 
-/** `isShown` chooses the acts that matter to a drawing. The first step gets the number after `lastNumber`. */
+/**
+ * `isShown` chooses the acts that matter to a drawing. The first step gets the number after `lastNumber`. Acts that are more than `maxGap`
+ * apart are never one step.
+ */
 export function stepsIn(
   transitions: Iterable<Transition>,
   isShown: (act: Act, transition: Transition) => boolean,
   lastNumber = 0,
+  maxGap = IMMEDIATE,
 ): readonly StepInRun[] {
   const steps: { number: number; acts: Act[]; before: World; after: World }[] = []
   for (const transition of transitions) {
     const { before, after } = transition
     for (const act of actsOf(transition).filter((candidate) => isShown(candidate, transition))) {
-      const index = stepFor(steps, act)
+      const index = stepFor(steps, act, maxGap)
       if (index < 0) steps.push({ number: lastNumber + steps.length + 1, acts: [act], before, after })
       else {
         steps[index]!.acts.push(act)
