@@ -16,7 +16,10 @@ test('a Service is wired to its Pods, which the keyboard reaches in both views',
   await runCommand(page, 'kubectl create deploy web --image=nginx --replicas=2; kubectl expose deploy web --port=80')
   await page.locator('.map [data-kind=Pod][data-tone=normal]').nth(1).waitFor()
   await expect.poll(() => page.locator('.map [data-type=open]').count()).toBe(2)
-  expect(await page.locator('.map-pane :is(button, select, input):not([tabindex="-1"])').count()).toBe(1)
+  await (await openMenu(page)).getByLabel('Group Pods by node').uncheck()
+  await page.keyboard.press('Escape')
+  await page.locator('.map [data-kind=Node]').first().waitFor({ state: 'detached' })
+  expect(await page.locator('.map :is(button, select, input):not([tabindex="-1"])').count()).toBe(1)
   await page.locator('.map [data-kind=Service]').press('ArrowRight')
   expect(await page.locator(':focus').getAttribute('title')).toContain('Deployment web, 2/2 ready')
   await (await openMenu(page)).getByLabel('Details on the Map').selectOption('labels')
@@ -36,6 +39,52 @@ test('a Service is wired to its Pods, which the keyboard reaches in both views',
   await page.locator('.map [data-id^="pods default/web-"]').first().press('Enter')
   await page.locator('.inspector', { hasText: /web-\w+-\w{5}/ }).waitFor()
   expect(complaints).toEqual([])
+})
+
+test('after a command, the actors speak in order, can be stepped, and give way to the next command', async () => {
+  const { page, complaints } = await site.open('/playground/')
+  await waitForPrompt(page)
+  await runCommand(page, 'kubectl create deployment web --image=nginx')
+  const acting = page.locator('.map-actors .drawing-message[data-state=acting]')
+  await page.locator('.map-actors .act-list li', { hasText: 'starts web…' }).waitFor({ state: 'attached' })
+  await acting.waitFor({ state: 'detached' })
+  const names = await page.locator('.map-actor .drawing-name').allTextContents()
+  expect(names).toEqual([
+    'You',
+    'Deployment controller',
+    'ReplicaSet controller',
+    'Scheduler',
+    expect.stringMatching(/^kubelet on/),
+  ])
+  expect(await page.locator('.map [data-kind=Node]').count()).toBeGreaterThan(0)
+
+  for (const number of [5, 4, 3]) {
+    await page.getByRole('button', { name: 'Previous act' }).click()
+    await expect.poll(() => acting.locator('b').textContent()).toBe(String(number))
+  }
+  expect(await page.locator('.map [data-kind=Pod]').textContent()).toContain('Pending')
+  expect(await page.locator('.step-mark').textContent()).toBe('3')
+  expect(await seriousViolations(page)).toEqual([])
+
+  await runCommand(page, 'kubectl get pods')
+  await page.locator('.map [data-kind=Pod]', { hasText: 'Ready' }).click()
+  expect(await acting.count()).toBe(0)
+  const inspector = (await page.locator('.inspector').boundingBox())!
+  const map = (await page.locator('.map-pane').boundingBox())!
+  expect(map.x + map.width).toBeLessThanOrEqual(inspector.x)
+  expect(complaints).toEqual([])
+})
+
+test('with reduced motion, the steps are a numbered list beside the present cluster', async () => {
+  const { page } = await site.open('/playground/')
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await waitForPrompt(page)
+  await runCommand(page, 'kubectl run web --image=nginx')
+  const last = page.locator('.map-actors .act-list li', { hasText: 'starts web' })
+  await last.waitFor()
+  expect((await page.locator('.map-actors .act-list').boundingBox())!.height).toBeGreaterThan(40)
+  expect(await last.getAttribute('value')).toBe('3')
+  expect(await page.locator('.map-actor, .step-mark').count()).toBe(0)
 })
 
 function cardsOutOfView(map: Element): readonly (string | undefined)[] {

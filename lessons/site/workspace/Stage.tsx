@@ -206,7 +206,7 @@ export function Stage(props: StageProps): JSX.Element {
         <LazyWhyPanel language={language} cost={props.whyCost} />
         {!isFolded && <Splitter name="upper" label={strings.resizeUpper} />}
         <TerminalPane strings={strings} free={kind === 'playground'} />
-        {hasShop && <LazyLiveShop {...props} />}
+        {hasShop && <LazyLiveShop language={language} />}
         <div class="stage-foot">
           {timelineOpener && !dump && (
             <TimeBar

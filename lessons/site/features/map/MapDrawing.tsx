@@ -1,16 +1,20 @@
 /** Shows the cluster in the room that the map has. A click on an object opens the inspector. */
 import type { JSX, RefObject } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
+import type { ActStep } from '../../../shared/drawing/acts/steps.ts'
 import { ClusterDrawing } from '../../../shared/drawing/drawing.ts'
 import type { Language } from '../../platform/language.ts'
 import { select } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
+import { StepMarks } from './acts/StepMarks.tsx'
 import type { MapView } from './MapPane.tsx'
 import { objectId, podsOf } from './model.ts'
+import { NO_CONNECTIONS } from './use-map-data.ts'
 import type { MapContext } from './view/context.ts'
 import { type FittedDrawing, fittedDrawing, type Room } from './view/fit.ts'
 import { noteOf } from './view/note.ts'
-import { objectWithId, WhyMarks } from './WhyMarks.tsx'
+import { placesOfPods } from './view/rows.ts'
+import { objectWithId, WhyMark } from './WhyMark.tsx'
 import '../../../shared/drawing/drawing.css'
 import './map.css'
 
@@ -20,24 +24,31 @@ const NOTE_HEIGHT = 24
 
 interface MapDrawingProps {
   readonly context: MapContext
+  /** The step that is being played. */
+  readonly step: ActStep | undefined
   readonly view: MapView
   readonly pane: Room
   readonly language: Language
 }
 
-/** While Pods start or end, the drawing does not go back to more detail, which it might have to give up again at once. */
+/**
+ * While Pods start or end, the drawing does not go back to more detail, which it might have to give up again at once. Workloads keep
+ * their order, except when the worker first tells who calls whom.
+ */
 function useFitted(context: MapContext, view: MapView, room: Room): FittedDrawing {
-  const last = useRef({ setting: '', plan: 0 })
+  const last = useRef({ setting: '', plan: 0, order: [] as readonly string[], knowsCalls: false })
   const setting = JSON.stringify([view, context.topic, context.cards.length, room])
   return useMemo(() => {
     const isChanging = context.workloads.flatMap(podsOf).some(({ health }) => health !== 'ready' && health !== 'done')
+    const knowsCalls = context.connections !== NO_CONNECTIONS
+    const order = knowsCalls && !last.current.knowsCalls ? [] : last.current.order
     const fitted = fittedDrawing(
-      context,
+      { ...context, order },
       view,
       room,
       isChanging && setting === last.current.setting ? last.current.plan : 0,
     )
-    last.current = { setting, plan: fitted.plan }
+    last.current = { setting, plan: fitted.plan, order: placesOfPods(fitted.drawing), knowsCalls }
     return fitted
   }, [context, setting])
 }
@@ -61,7 +72,7 @@ function useFaultInView(element: RefObject<HTMLElement>): void {
   })
 }
 
-export function MapDrawing({ context, view, pane, language }: MapDrawingProps): JSX.Element {
+export function MapDrawing({ context, step, view, pane, language }: MapDrawingProps): JSX.Element {
   const element = useRef<HTMLDivElement>(null)
   const note = noteOf(context)
   const room = {
@@ -82,7 +93,12 @@ export function MapDrawing({ context, view, pane, language }: MapDrawingProps): 
           language={language}
           selected={selected && objectId(selected)}
           onSelect={(id) => select(objectWithId(id))}
-          overlay={(layout) => context.offersHelp && <WhyMarks context={context} layout={layout} />}
+          overlay={(layout) => (
+            <>
+              {step && <StepMarks context={context} layout={layout} step={step} />}
+              {context.offersHelp && <WhyMark context={context} layout={layout} />}
+            </>
+          )}
         />
       </div>
     </div>

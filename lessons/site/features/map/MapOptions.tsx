@@ -15,9 +15,9 @@ import { MAP_STRINGS } from './strings.ts'
 import { chooseSubject, useSubject } from './subject.ts'
 import { TOPICS } from './topics.ts'
 
-export function MapOptions({ language, ...settings }: MapProps): JSX.Element {
-  const strings = MAP_STRINGS[language]
-  const { view, topic } = useSubject(settings)
+export function MapOptions(props: MapProps): JSX.Element {
+  const strings = MAP_STRINGS[props.language]
+  const { view, topic } = useSubject(props)
   const showsSystem = useUiState((state) => state.system)
   const isDump = useIsDump()
   const offersTopics = useContext(OffersWhy) && !isDump

@@ -4,6 +4,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
 import { useCluster } from '../../session/clusters.ts'
+import type { PaneProps } from '../../session/pane-props.ts'
 import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { STRINGS } from '../../ui/strings.ts'
 import type { Topic } from './topics.ts'
@@ -22,7 +23,7 @@ export interface MapSettings {
   readonly controlPlane?: boolean | undefined
 }
 
-export type MapProps = MapSettings & { readonly language: Language }
+export type MapProps = MapSettings & Pick<PaneProps, 'language' | 'kind'>
 
 const opening = (language: Language): JSX.Element => <p class="opening">{STRINGS[language].opening}</p>
 

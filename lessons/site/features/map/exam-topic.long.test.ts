@@ -2,10 +2,11 @@ import { h } from 'preact'
 import { render } from 'preact-render-to-string'
 import { expect, test, vi } from 'vitest'
 import { OffersWhy } from '../../session/why.ts'
+import { useMapScene } from './acts/use-map-scene.ts'
 import { ClusterMap } from './ClusterMap.tsx'
-import { useMapObjects } from './use-map-data.ts'
 
 vi.mock('./use-map-data.ts')
+vi.mock('./acts/use-map-scene.ts', () => ({ useMapScene: vi.fn(() => ({})) }))
 
 test.each([
   [true, 'components'],
@@ -19,5 +20,5 @@ test.each([
     pane: { current: null },
   })
   render(h(OffersWhy.Provider, { value }, map))
-  expect(useMapObjects).toHaveBeenLastCalledWith(false, topic)
+  expect(useMapScene).toHaveBeenLastCalledWith(false, topic, false)
 })

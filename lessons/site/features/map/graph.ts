@@ -168,19 +168,38 @@ function isExplainedByService({ objects }: Inputs, { to, failure }: Connection):
 
 const LOG_SYMPTOMS: ReadonlySet<SymptomType> = new Set(['logConnection', 'logForbidden', 'logFile', 'logToken'])
 
+export const withoutLogs = (connections: MapConnections): MapConnections => ({
+  ...connections,
+  complaints: connections.complaints.filter(([, { type }]) => !LOG_SYMPTOMS.has(type)),
+})
+
+/** The calls that reach several Pods of this workload, although those share no data. That is its fault, and not the caller's. */
+function dividedCalls({ connections, complaints }: Inputs, { services, desired }: Workload): readonly Connection[] {
+  const callers = complaints.filter(([, { type }]) => type === 'serversDiffer').map(([caller]) => caller)
+  const isCalled = ({ from, to }: Connection): boolean =>
+    callers.includes(from) && services.some((key) => serviceId(key) === to)
+  return desired > 1 ? connections.filter(isCalled) : []
+}
+
 function workloadCard(inputs: Inputs, workload: Workload): WorkloadCard {
   const { strings } = inputs
   const id = objectId(workload)
   const calls = inputs.connections.filter(({ from }) => from === id)
   const failed = calls.filter((call) => call.failure && !isExplainedByService(inputs, call))
+  const divided = dividedCalls(inputs, workload).filter(({ from }) => from !== id)
+  const isBlamedOnServer = inputs.objects.workloads.some(
+    (other) => other !== workload && dividedCalls(inputs, other).some(({ from }) => from === id),
+  )
   const logged = inputs.complaints
     .filter(([about]) => about === id)
     .map(([, symptom]) => symptom)
+    .filter(({ type }) => type !== 'serversDiffer' || !isBlamedOnServer)
     // A container that is starting may log a failure and then succeed.
     .filter(({ type }) => !LOG_SYMPTOMS.has(type) || workload.symptoms.length > 0)
     .filter(({ type }) => type !== 'logConnection' || calls.every(({ failure }) => !failure))
   const problems = [
     ...[...workload.symptoms, ...logged].map((symptom) => symptomText(symptom, strings)),
+    ...divided.map(() => strings.podsShareNoData),
     ...failed.map(({ host, failure }) =>
       failureText(failure!.reason === 'unknown-host' ? host! : `${host}:${failure!.port}`, failure!, strings),
     ),
@@ -195,7 +214,7 @@ function workloadCard(inputs: Inputs, workload: Workload): WorkloadCard {
     name,
     workload,
     problems: [...new Set(problems)],
-    failingCaller: workload.symptoms.length === 0 ? (failed[0] ?? calls[0])?.pod : undefined,
+    failingCaller: workload.symptoms.length === 0 ? (divided[0] ?? failed[0] ?? calls[0])?.pod : undefined,
   }
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { cluster } from '#engine/index.ts'
-import { isArea, itemsOf } from '../../../shared/drawing/model.ts'
+import { layoutOf } from '../../../shared/drawing/layout.ts'
+import { isArea, itemsOf, shapeOfItem } from '../../../shared/drawing/model.ts'
 import { backendsText } from '../../ui/cluster/backend-text.ts'
 import { graphOf, withoutHealthySystem } from './graph.ts'
 import { drawnPods } from './model.ts'
@@ -9,6 +10,8 @@ import { TOPICS } from './topics.ts'
 import { mapContextOf } from './view/context.ts'
 import { fittedDrawing } from './view/fit.ts'
 import { podBox } from './view/pods.ts'
+import { placesOfPods } from './view/rows.ts'
+import { mainSuspect } from './view/suspect.ts'
 import { mapConnectionsOf } from './worker/connections.ts'
 import { mapObjectsOf } from './worker/objects.ts'
 
@@ -129,8 +132,13 @@ test('a rollout separates old and new Pods, and keeps the order and the colours'
   const sets = itemsOf(drawingIn(it, 'images')).filter(({ id }) => id.startsWith('replicasets.apps default/web'))
   expect(sets.map(({ boxes, lines }) => `${boxes.length} ${lines[0].text}`)).toEqual(['2 nginx:1.27', '1 nginx:nope'])
   const later = contextIn(it).colours
-  expect(Object.fromEntries(later)).toMatchObject(Object.fromEntries(colours))
-  expect(new Set(later.values()).size).toBe(3)
+  // The Deployment takes the colour of its new version, which no other workload has.
+  const newColour = later.get(`pods ${groups[1].pods[0].key}`)
+  expect(Object.fromEntries(later)).toMatchObject({
+    ...Object.fromEntries(colours),
+    'deployments.apps default/web': newColour,
+  })
+  expect(new Set(later.values()).size).toBe(4)
 })
 
 test('a Service that reaches one Pod of a workload names it, and leads only to that Pod', () => {
@@ -436,13 +444,13 @@ test('a name that is not found has no guessed port', () => {
   expect(problemsIn(it)).toEqual(['Pod client: To db: name not found'])
 })
 
-test('a Pod with a symptom is not labelled as Running', () => {
+test('a Pod with a symptom is not labelled as Ready', () => {
   const context = contextIn(after([podWith({ containers: nginx() })]))
   const [pod] = context.workloads[0].groups[0].pods
   const status = (symptom, offersHelp = true) => podBox({ ...context, offersHelp }, { ...pod, symptom }).status
-  expect(status(undefined)).toBe('Running')
-  expect(status({ type: 'nodeLost' })).toBe('node not ready')
-  expect(status({ type: 'readinessFails' })).toBe('not ready')
+  expect(status(undefined)).toBe('Ready')
+  expect(status({ type: 'nodeLost' })).toBe('Not ready')
+  expect(status({ type: 'readinessFails' })).toBe('Not ready')
   expect(status({ type: 'nodeLost' }, false)).toBe(MAP_STRINGS.en.unhealthy)
 })
 
@@ -549,4 +557,100 @@ test('a Pod has one short name at any size, and a tile keeps its real name', () 
   expect(areaIn(480, 300).boxes[0].name).toBe(`web…${name.slice(-5)}`)
   expect(areaIn(200, 80).isDense).toBe(true)
   expect(areaIn(200, 80).boxes[0].fullName).toContain(name)
+})
+
+const VIEWS = ['applications', 'nodes']
+const DB =
+  'kubectl create deployment db --image=mysql:8.4 && kubectl set env deployment/db MYSQL_ROOT_PASSWORD=tea MYSQL_DATABASE=wordpress && kubectl expose deployment db --port=3306; sleep 60'
+const wordpress = (host) =>
+  `kubectl run web --image=wordpress:6.8 --env=WORDPRESS_DB_USER=root --env=WORDPRESS_DB_PASSWORD=tea --env=WORDPRESS_DB_HOST=${host}`
+
+test.each(VIEWS)('in the view of %s, a workload is a card with the colour of its Pods', (view) => {
+  const items = itemsOf(drawingIn(after([served('web')]), undefined, { view }))
+  const [workload, pod] = ['Deployment', 'Pod'].map((kind) => items.find((item) => item.kind === kind))
+  expect(shapeOfItem(workload)).toBe('Card')
+  expect([workload.colour, pod.colour]).toEqual([0, 0])
+})
+
+test('by node, the topic of labels shows the ReplicaSets of a Deployment, each with its version', () => {
+  const it = after([served('web', '--image=nginx:1.27'), 'sleep 20; kubectl set image deployment/web nginx=nginx:nope'])
+  const drawing = drawingIn(it, 'labels', { view: 'nodes' })
+  const sets = itemsOf(drawing).filter(({ kind }) => kind === 'ReplicaSet')
+  expect(sets.map(({ colour, status }) => `${colour}: ${status}`)).toEqual(['0: 1 × nginx:1.27', '1: 1 × nginx:nope'])
+  expect(itemsOf(drawing).find(({ kind }) => kind === 'Deployment').boxes).toEqual(sets)
+})
+
+test.each(VIEWS)('the view of %s says once why a Pod cannot start', (view) => {
+  const it = after([served('web', '--image=ngnix'), 'kubectl run hello --image=ngnix'])
+  const texts = itemsOf(drawingIn(it, undefined, { view })).flatMap(({ status, lines = [] }) => [
+    status,
+    ...lines.map(({ text }) => text),
+  ])
+  expect(texts.filter((text) => text?.includes('ImagePull'))).toHaveLength(2)
+})
+
+test('by node, a Pod whose call fails is drawn once', () => {
+  const drawing = drawingIn(after([wordpress('mysql')]), undefined, { view: 'nodes' })
+  expect(itemsOf(drawing).filter(({ name }) => name === 'web')).toMatchObject([{ tone: 'bad' }])
+  expect(linesOf(drawing)).toEqual(['web: To mysql: name not found'])
+})
+
+test('a second database is the fault of the database, and not of its client', () => {
+  const it = after([DB, wordpress('db'), 'kubectl scale deployment db --replicas=2; sleep 30'])
+  expect(faultsOf(drawingIn(it))).toEqual(['db'])
+})
+
+test('a node without power is marked as out of date until Kubernetes knows, except in an exam', () => {
+  const it = after([served('web')], { nodes: 1 })
+  const outdated = (offersHelp = true) =>
+    itemsOf(drawingIn(it, undefined, { offersHelp })).flatMap(({ isOutdated, kind, status }) =>
+      isOutdated ? { kind, status } : [],
+    )
+  it.run('poweroff node-1')
+  expect(outdated()).toEqual([{ kind: 'Pod', status: 'No power' }, { kind: 'Node' }])
+  expect(outdated(false)).toEqual([])
+  it.advance('70s')
+  expect(outdated()).toEqual([])
+})
+
+test.each(VIEWS)('in the view of %s, Services keep their sides', (view) => {
+  const it = after([served('api'), served('web')])
+  const first = drawingIn(it, undefined, { view })
+  const servicesIn = (drawing) => itemsOf(drawing).flatMap(({ kind, name }) => (kind === 'Service' ? name : []))
+  it.run(
+    `${ingress('shop', 'web:80')}; kubectl drain node-1 --ignore-daemonsets; kubectl scale deployment api --replicas=9`,
+  )
+  it.advance('40s')
+  expect(servicesIn(drawingIn(it, undefined, { view, order: placesOfPods(first) }))).toEqual(servicesIn(first))
+})
+
+test.each([
+  ['applications', [served('web', '--image=ngnix'), ingress('shop', 'web:80')], /^deployments.apps default.web$/],
+  ['nodes', [served('web', '--image=ngnix')], /^pods default.web-/],
+  ['applications', [served('web'), 'poweroff node-1; poweroff node-2; sleep 30'], /^nodes node-1$/],
+])('in the view of %s, "Why?" is at the cause after %j', (view, lines, expected) => {
+  const it = after(lines)
+  const drawing = drawingIn(it, undefined, { view })
+  expect(faultsOf(drawing).length).toBeGreaterThan(1)
+  expect(mainSuspect(contextIn(it), drawing.rows.flat()).id).toMatch(expected)
+})
+
+test('in a drill, the map quotes no log', () => {
+  const it = after([podWith({ containers: [shell('web', 'cat /etc/menu.conf')] })])
+  expect(linesOf(drawingIn(it)).join()).toContain('Log:')
+  expect(linesOf(drawingIn(it, undefined, { hidesClues: true })).join()).not.toContain('Log:')
+})
+
+test('a Pod on its way to a node moves neither the nodes nor the Service sideways', () => {
+  const it = after([served('web')])
+  const columns = () => {
+    const { places } = layoutOf(drawingIn(it, undefined, { view: 'nodes' }), 1200)
+    return ['services default/web', 'nodes node-1', 'nodes node-2'].map((id) => places.get(id).x)
+  }
+  const before = columns()
+  it.run('kubectl run late --image=nginx --overrides=\'{"spec":{"schedulerName":"other"}}\'')
+  expect(itemsOf(drawingIn(it, undefined, { view: 'nodes' })).find(({ name }) => name === 'late').status).toBe(
+    'Pending',
+  )
+  expect(columns()).toEqual(before)
 })

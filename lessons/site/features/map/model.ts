@@ -67,6 +67,8 @@ export interface PodGroup {
   readonly owner?: ObjectName
   /** Set while a rollout has Pods of several revisions. */
   readonly age?: 'old' | 'new' | undefined
+  /** Numbers the ReplicaSets of a Deployment from 0, in the order of their creation. */
+  readonly version?: number
   readonly image: string
   readonly pods: readonly MapPod[]
   /** The number of desired Pods that do not exist. */

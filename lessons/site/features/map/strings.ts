@@ -1,5 +1,6 @@
 /** The texts that only the map shows. `{name}` stands for a value. */
 import type { TrafficReason } from '#engine/traffic/graph.ts'
+import { POD_STATE_NAMES } from '#shared/drawing/pod-states.ts'
 import type { Language } from '../../platform/language.ts'
 import { STRINGS, type Strings } from '../../ui/strings.ts'
 import type { ConnectionFailure, Symptom, SymptomType, Workload } from './model.ts'
@@ -30,7 +31,13 @@ const EN = {
   allowedFrom: 'Allowed from',
   blockedFrom: 'Blocked from',
   unscheduled: 'Not scheduled',
-  nodeLost: 'node not ready',
+  podStates: POD_STATE_NAMES.en,
+  outdatedRecord: 'its record still says Ready',
+  podsShareNoData: 'The application reaches several of its Pods, which share no data',
+  noActs: 'After a command, you see here who does what.',
+  yourAction: 'your last action',
+  kubeletOn: 'kubelet on {node}',
+  kubeletOnMany: 'kubelet on {count} nodes',
   dnsDown: 'Cluster DNS has no ready Pod',
   groupByNode: 'Group Pods by node',
   showSystem: 'Show system components',
@@ -148,7 +155,13 @@ const ZH_CN: typeof EN = {
   allowedFrom: '允许的来源',
   blockedFrom: '阻止的来源',
   unscheduled: '未调度',
-  nodeLost: '节点未就绪',
+  podStates: POD_STATE_NAMES['zh-cn'],
+  outdatedRecord: '记录仍显示就绪',
+  podsShareNoData: '应用连接到它的多个 Pod，而这些 Pod 互不共享数据',
+  noActs: '运行命令后，这里会显示谁做了什么。',
+  yourAction: '你的上一个操作',
+  kubeletOn: '{node} 上的 kubelet',
+  kubeletOnMany: '{count} 个节点上的 kubelet',
   dnsDown: '集群 DNS 没有就绪的 Pod',
   groupByNode: '按节点分组 Pod',
   showSystem: '显示系统组件',

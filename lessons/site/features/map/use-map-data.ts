@@ -1,18 +1,13 @@
 /** Asks the worker for what the map draws, whenever the cluster has changed. */
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { isStopped } from '../../platform/failures.ts'
 import { queriesOf } from '../../session/cluster-worker.ts'
 import { getState, subscribe } from '../../session/state.ts'
 import { useIsDump, useScene, useUiState } from '../../session/use-ui-state.ts'
 import type { Scene } from '../../ui/cluster/scene.ts'
 import { type MapConnections, type MapObjects, objectId } from './model.ts'
-import type { Topic } from './topics.ts'
 
 const mapConnectionQueries = queriesOf<typeof import('./connection-queries.ts')>('map/connection-queries')
-
-const mapQueries = queriesOf<typeof import('./queries.ts')>('map/queries')
-
-const dumpQueries = queriesOf<typeof import('./dump-queries.ts')>('map/dump-queries')
 
 /** The use of CPU and the age of a Pod change without a write. */
 const CLUSTER_MILLIS = 2000
@@ -21,16 +16,21 @@ const CLUSTER_MILLIS = 2000
 const PAUSE_FACTOR = 4
 const MAX_PAUSE = 3000
 
-/** Repeats a query after each change, also if it has failed, with one at a time and a pause between two. */
-function useAnswer<Answer>(
-  ask: () => Promise<Answer>,
+/**
+ * Repeats a query after each change, also if it has failed, with one at a time and a pause between two. A query without an answer is
+ * repeated in any case. A new `subject` starts again at once.
+ */
+export function useAnswer<Answer>(
+  ask: () => Promise<Answer | undefined>,
   isWanted: boolean,
   minPause: number,
-  topic?: Topic,
+  subject?: string,
 ): Answer | 'failed' | undefined {
   const [answer, setAnswer] = useState<Answer | 'failed'>()
   const isOpening = useUiState((state) => state.opening)
-  useEffect(() => {
+  const latestAsk = useRef(ask)
+  latestAsk.current = ask
+  useLayoutEffect(() => {
     if (!isWanted || isOpening) return
     let isCurrent = true
     let isAsking = false
@@ -42,8 +42,9 @@ function useAnswer<Answer>(
       isAsking = true
       asked = [scene, time]
       const start = performance.now()
-      const result = await ask().catch((error) => (isStopped(error) ? undefined : ('failed' as const)))
+      const result = await latestAsk.current().catch((error) => (isStopped(error) ? undefined : ('failed' as const)))
       if (isCurrent) setAnswer(result)
+      if (result === undefined) asked = [undefined, -1]
       const pause = Math.max(minPause, Math.min(MAX_PAUSE, PAUSE_FACTOR * (performance.now() - start)))
       setTimeout(() => {
         isAsking = false
@@ -57,36 +58,12 @@ function useAnswer<Answer>(
       stop()
       setAnswer(undefined)
     }
-  }, [isWanted, isOpening, topic])
+  }, [isWanted, isOpening, subject])
   return answer
 }
 
-const hasContent = (scene: Scene): boolean =>
-  [scene.pods, scene.deployments, scene.services, scene.routes, scene.claims, scene.activity].some(
-    (list) => list.length > 0,
-  )
-
-/** Without a topic, a cluster that is still empty is drawn from its scene, so the worker loads no code for it. */
-export function useMapObjects(isVisible: boolean, topic: Topic | undefined): MapObjects | 'failed' | undefined {
-  const visible = useScene()
-  const whole = useUiState((state) => state.scene)
-  const isTroubled = whole?.members !== undefined || whole?.pods.some(({ isUnhealthy }) => isUnhealthy) === true
-  const hasTraffic = useUiState((state) => Boolean(state.frame?.traffic?.length))
-  const isDump = useIsDump()
-  const isNeeded =
-    visible !== undefined && (isDump || isTroubled || hasTraffic || topic !== undefined || hasContent(visible))
-  const ask = (): Promise<MapObjects> => (getState().dump ? dumpQueries.objects() : mapQueries.objects(topic))
-  const answer = useAnswer(ask, isNeeded && isVisible, 60, topic)
-  const empty = useMemo(
-    () => visible && { scene: visible, workloads: [], nodes: [], failingComponents: [], senders: [] },
-    [visible],
-  )
-  const last = useRef<MapObjects | 'failed'>()
-  last.current = isNeeded ? (answer ?? last.current) : empty
-  return last.current
-}
-
-const NO_CONNECTIONS: MapConnections = { connections: [], isolated: [], complaints: [] }
+/** Until the worker has answered. */
+export const NO_CONNECTIONS: MapConnections = { connections: [], isolated: [], complaints: [] }
 
 /** A workload keeps its wires while none of its Pods has started, so that its card stays where it is. */
 function withEarlierCalls(now: MapConnections, earlier: MapConnections, objects: MapObjects): MapConnections {

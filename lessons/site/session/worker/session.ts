@@ -12,6 +12,7 @@ import {
   type History,
   worldAt,
 } from '#engine/cluster/history.ts'
+import type { Transition } from '#engine/cluster/replay-steps.ts'
 import { nextFact } from '#engine/cluster/run.ts'
 import { type HelpSettings, settingsForLine } from '#engine/cluster/terminal/help-state.ts'
 import { SECOND_TERMINAL, secondTerminalOf } from '#engine/cluster/terminal/second-terminal.ts'
@@ -65,6 +66,8 @@ export interface Session {
   readonly waiting: readonly QueuedLine[]
   readonly undone: readonly History[]
   readonly stepped: string | undefined
+  /** The latest facts with their worlds, oldest first, from which the map tells who did what. They are never stored. */
+  readonly transitions: readonly Transition[]
   readonly helpSettings?: HelpSettings
   /** Set while "Catch up to here" runs the steps of an essay. The user's lines wait for it. */
   readonly catchUp?: CatchUp | undefined
@@ -98,6 +101,7 @@ export function newSession(history: History): Session {
     waiting: [],
     undone: [],
     stepped: undefined,
+    transitions: [],
   }
 }
 
@@ -110,6 +114,22 @@ export const withHistory = (session: Session, history: History): Session => ({
   history,
   viewedWorld: session.viewedTime === undefined ? history.world : session.viewedWorld,
 })
+
+/** Enough for the rollout of a few dozen Pods. It bounds the work of telling who did what, however long the cluster has run. */
+const MAX_TRANSITIONS = 1500
+
+/** Moves on to the history that one fact has led to. */
+function withFact(session: Session, fact: Fact, history: History): Session {
+  const transition = { before: session.history.world, fact, after: history.world }
+  const transitions = [...session.transitions.slice(1 - MAX_TRANSITIONS), transition]
+  return { ...withHistory(session, history), transitions }
+}
+
+const withAction = (session: Session, fact: Fact): Session => withFact(session, fact, doNow(session.history, fact))
+
+/** Processes the next fact of the agenda, which is due at this time. */
+const withNextFact = (session: Session, due: Millis): Session =>
+  withFact(session, nextFact(session.history.world)!, advanceHistory(session.history, due, 1))
 
 /** A catch-up gets the user's files only at its end, so until then a reload must open the previous cluster. */
 export const historyToKeep = ({ catchUp, history }: Session): History => catchUp?.from ?? history
@@ -132,13 +152,11 @@ const lineEnteredFact = ({ speed, helpSettings = {} }: Session, { terminal, line
 
 export function drainQueuedLines(session: Session): Session {
   if (session.catchUp || session.settling?.holdsLines) return session
-  let { history, waiting } = session
-  const nextReady = () => waiting.findIndex(({ terminal }) => acceptsInput(history, terminal))
-  for (let at = nextReady(); at >= 0; at = nextReady()) {
-    history = doNow(history, lineEnteredFact(session, waiting[at]!))
-    waiting = waiting.toSpliced(at, 1)
-  }
-  return waiting === session.waiting ? session : { ...withHistory(session, history), waiting }
+  let next = session
+  const nextReady = () => next.waiting.findIndex(({ terminal }) => acceptsInput(next.history, terminal))
+  for (let at = nextReady(); at >= 0; at = nextReady())
+    next = { ...withAction(next, lineEnteredFact(session, next.waiting[at]!)), waiting: next.waiting.toSpliced(at, 1) }
+  return next
 }
 
 /** A file that is written during a catch-up also goes to the previous cluster, so that neither a step nor cancelling loses it. */
@@ -151,7 +169,7 @@ function keepingFiles(session: Session, fact: Fact): Session {
 /** Applies a user action now, and clears the redo stack. */
 export function applyAction(session: Session, fact: Fact): Session {
   const present: Session = { ...keepingFiles(session, fact), undone: [], stepped: undefined }
-  return drainQueuedLines(withHistory(present, doNow(present.history, fact)))
+  return drainQueuedLines(withAction(present, fact))
 }
 
 /** Queues typed or pasted lines. A single line goes directly to a running command. */
@@ -188,9 +206,11 @@ function advanceOne(session: Session, until: Millis): Session {
   const { world } = session.history
   const due = nextDue(world.agenda)
   const next =
-    due === undefined || due > until ? advanceHistory(session.history, until) : advanceHistory(session.history, due, 1)
-  const settling = session.settling && updateIdleWait(session.settling, next.world)
-  return drainQueuedLines(withHistory({ ...session, stepped: undefined, settling }, next))
+    due === undefined || due > until
+      ? withHistory(session, advanceHistory(session.history, until))
+      : withNextFact(session, due)
+  const settling = session.settling && updateIdleWait(session.settling, next.history.world)
+  return drainQueuedLines({ ...next, stepped: undefined, settling })
 }
 
 /** Advances time to `until`, or until `shouldYield` returns true. */
@@ -266,7 +286,7 @@ export function stepOnce(session: Session): Session {
   const fact = nextFact(world)
   const due = nextDue(world.agenda)
   if (!fact || due === undefined) return session
-  const stepped = drainQueuedLines(withHistory(session, advanceHistory(session.history, Math.max(due, world.now), 1)))
+  const stepped = drainQueuedLines(withNextFact(session, Math.max(due, world.now)))
   return { ...stepped, stepped: formatFact(fact), settling: undefined }
 }
 
@@ -300,6 +320,7 @@ export const switchHistory = (session: Session, history: History): Session => ({
   waiting: [],
   stepped: undefined,
   catchUp: undefined,
+  transitions: [],
 })
 
 /** Continues from the instant being viewed. `redo` restores the abandoned future. */

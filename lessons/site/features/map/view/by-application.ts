@@ -3,10 +3,10 @@ import type { Area, Box, Drawing, Item, Link } from '../../../../shared/drawing/
 import type { Card, Wire, WorkloadCard } from '../graph.ts'
 import { drawnPods, namespaceIn, objectId, type PodGroup, podId, podsOf } from '../model.ts'
 import { sharedTags, type Tag, type Topic } from '../topics.ts'
-import { cardBox } from './cards.ts'
+import { cardBox, groupBox } from './cards.ts'
 import { clusterFaults, controlPlaneRow, nodeBox } from './cluster.ts'
 import type { MapContext } from './context.ts'
-import { moreLines, phrase, tagLines } from './lines.ts'
+import { moreLines, tagLines } from './lines.ts'
 import { clientsOf, endpointLinks, linkOf } from './links.ts'
 import { podBox, podWithContainers } from './pods.ts'
 import { type Arrangement, arrangedRows } from './rows.ts'
@@ -27,30 +27,19 @@ function podArea(context: MapContext, box: Box, groups: readonly PodGroup[], sha
     })),
   )
   const lines = [...moreLines(podsOf({ groups }).length - pods.length), ...(box.lines ?? [])]
-  return { ...box, lines, boxes: [...pods, ...missing], isDense: context.detail === 'tiles' }
+  return { ...box, lines, isRecord: true, boxes: [...pods, ...missing], isDense: context.detail === 'tiles' }
 }
 
 const ownedGroups = ({ topic }: MapContext, card: Card | undefined): readonly PodGroup[] =>
   card?.type === 'workload' && OWNER_TOPICS.includes(topic) ? card.workload.groups.filter(({ owner }) => owner) : []
 
 function groupArea(context: MapContext, group: PodGroup): Area {
-  const owner = group.owner!
   const shared = sharedTags(group.pods.map(({ key }) => context.tags[podId(key)] ?? []))
   const lines = tagLines(
     context,
     shared.filter(({ field }) => field !== 'owner'),
   )
-  const hash = owner.name.slice(owner.name.lastIndexOf('-') + 1)
-  const box = {
-    id: objectId(owner),
-    kind: owner.kind,
-    name: owner.kind,
-    fullName: owner.key,
-    status: phrase([hash, group.age === 'old' && context.strings.old]),
-    lines,
-    isSelectable: true,
-  }
-  return podArea(context, box, [{ ...group, age: undefined }], shared)
+  return podArea(context, { ...groupBox(context, group), lines }, [{ ...group, age: undefined }], shared)
 }
 
 function workloadItems(context: MapContext, card: WorkloadCard): readonly Item[] {
@@ -149,7 +138,7 @@ export function drawingByApplication(context: MapContext, arrangement: Arrangeme
   const troubledNodes = context.objects.scene.nodes.map((node) => nodeBox(context, node)).filter(({ tone }) => tone)
   return {
     rows: [
-      ...arrangedRows(items, [...wires, ...missingWires(context)], arrangement),
+      ...arrangedRows(items, [...wires, ...missingWires(context)], arrangement, context.order),
       [...troubledNodes, ...clusterFaults(context), ...bystanders.map(bystanderBox)],
       controlPlaneRow(context),
     ],

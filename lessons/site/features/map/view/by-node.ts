@@ -1,23 +1,39 @@
-/** The view by node: each node with its Pods, and above them the Services and whatever else the topic needs. */
-import { distinctBy, sum } from '#engine/std/lists.ts'
-import type { Area, Box, Drawing, Item } from '../../../../shared/drawing/model.ts'
+/** The view by node: each node with its Pods, and above them the Services, the routes, and the cards of workloads and of the topic. */
+import { distinctBy } from '#engine/std/lists.ts'
+import type { Area, Box, Drawing, Item, Link } from '../../../../shared/drawing/model.ts'
+import { POD_TONES } from '../../../../shared/drawing/pod-states.ts'
+import { shortPodName } from '../../../../shared/drawing/short-pod-name.ts'
+import { MAX_PITCH } from '../../../../shared/drawing/sizes.ts'
 import type { NodeView } from '../../../ui/cluster/scene.ts'
-import type { Card } from '../graph.ts'
-import { drawnPods, type MapPod, objectId, podsOf, type UnjoinedMachine, type Workload } from '../model.ts'
+import type { Card, Wire } from '../graph.ts'
+import { drawnPods, type MapPod, objectId, type PodGroup, podId, podsOf, type UnjoinedMachine } from '../model.ts'
 import { fill, symptomText } from '../strings.ts'
-import type { Tag } from '../topics.ts'
-import { cardBox } from './cards.ts'
+import type { Tag, Topic } from '../topics.ts'
+import { cardBox, groupBox } from './cards.ts'
 import { clusterFaults, controlPlaneRow, nodeBox } from './cluster.ts'
 import type { MapContext } from './context.ts'
-import { HEALTH_TONES, moreLines, problemLines, tagLines } from './lines.ts'
-import { clientsOf, endpointLinks, ID_SEPARATOR, linkOf } from './links.ts'
-import { podBox } from './pods.ts'
+import { moreLines, problemLines, tagLines } from './lines.ts'
+import { clientsOf, endpointLinks, linkOf } from './links.ts'
+import { podBox, showsOwnSymptom } from './pods.ts'
+import type { Arrangement } from './rows.ts'
 
 const MAX_SYMPTOMS = 3
 /** More links from Services would hide the Pods. */
 const MAX_LINKS = 8
 /** More would push the nodes out of view. */
 const MAX_WORKLOADS = 6
+/** This many Pods on their way to a node wait above the nodes. More, or one that is stuck, get an area beside them. */
+const MAX_PASSING_PODS = 2
+
+/** Under these topics, the ReplicaSets of a Deployment have cards. During a rollout they always do. */
+const OWNER_TOPICS: readonly (Topic | undefined)[] = ['labels', 'owners', 'images']
+
+/** A Pod without a controller has no card, so the failures of its calls are written on its node too. */
+function problemsOf(context: MapContext, pod: MapPod): readonly string[] {
+  const { symptom } = pod
+  if (!symptom) return context.cards.find(({ id }) => id === podId(pod.key))?.problems ?? []
+  return symptom.type === 'nodeLost' || showsOwnSymptom(context, pod) ? [] : [symptomText(symptom, context.strings)]
+}
 
 /** Adds the Pods to an area, and each of their symptoms once. A lost node says so itself. */
 function withPods(context: MapContext, area: Area, isInside: (pod: MapPod) => boolean): Area {
@@ -26,11 +42,14 @@ function withPods(context: MapContext, area: Area, isInside: (pod: MapPod) => bo
   for (const workload of workloads) {
     const shared = workload.kind === 'Pod' ? [] : tags[objectId(workload)]
     for (const { pods, age } of workload.groups)
-      for (const pod of pods.filter(isInside)) boxes.set(pod, podBox(context, pod, shared, age === 'old'))
+      for (const pod of pods.filter(isInside)) {
+        const box = podBox(context, pod, shared, age === 'old')
+        boxes.set(pod, !pod.symptom && problemsOf(context, pod).length > 0 ? { ...box, tone: 'bad' } : box)
+      }
   }
   const drawn = drawnPods([...boxes.keys()])
-  const symptoms = drawn.flatMap(({ name, symptom }) =>
-    symptom && symptom.type !== 'nodeLost' ? { pods: name, symptom: symptomText(symptom, strings) } : [],
+  const symptoms = drawn.flatMap((pod) =>
+    problemsOf(context, pod).map((symptom) => ({ pods: shortPodName(pod.name), symptom })),
   )
   const problems = distinctBy(symptoms, ({ symptom }) => symptom).map((values) => fill(strings.podSymptom, values))
   return {
@@ -51,7 +70,7 @@ const componentBox = ({ strings }: MapContext, node: string, { field, value, hea
   name: field.replace(/^kube-(?!proxy)/, ''),
   fullName: field,
   status: health === 'ready' ? value || undefined : strings.notReady,
-  tone: isLink ? 'good' : HEALTH_TONES[health],
+  tone: isLink ? 'good' : POD_TONES[health],
 })
 
 function nodeArea(context: MapContext, node: NodeView): Area {
@@ -94,73 +113,90 @@ function machineArea(
   }
 }
 
-/** A workload is left out if it adds nothing to its Pods, and a Service leads to them or the topic is another. */
-function boxesAbove(context: MapContext, card: Card, linked: ReadonlySet<string>): readonly Box[] {
-  const hasTags = Boolean(context.tags[card.id]?.length)
-  if (card.type !== 'workload') {
-    const isNeeded = card.type === 'object' || linked.has(card.id) || hasTags || card.problems.length > 0
-    return isNeeded ? [cardBox(context, card)] : []
-  }
+function replicaSetBox(context: MapContext, group: PodGroup): Box {
+  const box = groupBox(context, group)
+  const count = group.pods.filter(({ health }) => health !== 'leaving').length
+  return { ...box, status: `${count} × ${group.image}`, lines: [{ text: box.status! }] }
+}
+
+/** A workload is left out if it adds nothing to its Pods, and the topic is another or room is short. */
+function recordItems(context: MapContext, card: Card, isCramped: boolean): readonly Item[] {
+  if (card.type === 'object') return [cardBox(context, card)]
+  if (card.type !== 'workload' || card.kind === 'Pod') return []
+  const { topic, tags, workloads } = context
+  const { groups } = card.workload
+  const pods = podsOf(card.workload)
   // The symptoms of Pods are written on their nodes.
-  const problems = podsOf(card.workload).some(({ symptom }) => symptom) ? [] : card.problems
+  const problems = pods.some(({ symptom }) => symptom) ? [] : card.problems
+  const isAboutPods = topic !== undefined || workloads.length > MAX_WORKLOADS || isCramped
+  if (isAboutPods && pods.length > 0 && problems.length === 0 && !tags[card.id]?.length) return []
+  const showsSets = card.kind === 'Deployment' && (groups.length > 1 || OWNER_TOPICS.includes(topic))
   const box = cardBox(context, { ...card, problems })
-  if (card.kind === 'Pod') return problems.length > 0 ? [{ ...box, id: `${card.id}${ID_SEPARATOR}calls` }] : []
-  const isAboutPods = context.topic !== undefined || context.workloads.length > MAX_WORKLOADS
-  const isImplied = linked.has(card.id) || (isAboutPods && podsOf(card.workload).length > 0)
-  return problems.length > 0 || hasTags || !isImplied ? [box] : []
+  return [showsSets ? { ...box, isRecord: true, boxes: groups.map((group) => replicaSetBox(context, group)) } : box]
 }
 
-/** Sorts the workloads by where their Pods are, so that few links cross. */
-function inOrderOfNodes({ workloads, objects }: MapContext): readonly Workload[] {
-  const names = objects.scene.nodes.map(({ name }) => name)
-  const placeOf = (workload: Workload): number => {
-    const places = podsOf(workload)
-      .map(({ node }) => names.indexOf(node))
-      .filter((place) => place >= 0)
-    return places.length > 0 ? sum(places) / places.length : names.length
-  }
-  return workloads.toSorted((a, b) => placeOf(a) - placeOf(b))
-}
+const podsBehind = ({ workloads }: MapContext, { to }: Wire): readonly MapPod[] =>
+  workloads.filter((workload) => objectId(workload) === to).flatMap(podsOf)
 
-export function drawingByNode(unsorted: MapContext): Drawing {
-  const context = { ...unsorted, workloads: inOrderOfNodes(unsorted) }
-  const { cards, wires, workloads, objects, strings } = context
-  const { nodes } = objects.scene
-  const served = workloads.flatMap((workload) =>
-    wires
-      .filter(({ type, to }) => type === 'endpoints' && to === objectId(workload))
-      .map((wire) => ({ wire, workload })),
+/** A Service leads to each of its Pods, or if they are many, to each of their nodes. */
+function serviceLinks(context: MapContext): readonly Link[] {
+  const wires = context.wires.filter(({ type }) => type === 'endpoints')
+  const toPods = wires.flatMap((wire) => endpointLinks(context, wire, podsBehind(context, wire)))
+  if (toPods.length <= MAX_LINKS) return toPods
+  const nodeIds = new Map(
+    context.workloads.flatMap(podsOf).map(({ key, node }) => [podId(key), objectId({ resource: 'nodes', key: node })]),
   )
-  const shown = sum(served.map(({ workload }) => workload.desired)) > MAX_LINKS ? [] : served
-  const linked = new Set(shown.flatMap(({ wire }) => [wire.from, wire.to]))
+  const toNodes = toPods
+    .filter(({ type }) => type !== 'idle')
+    .map((link) => ({ ...link, to: nodeIds.get(link.to!), id: `endpoints ${link.from} ${nodeIds.get(link.to!)}` }))
+  const joined = distinctBy(toNodes, ({ id }) => id)
+  return joined.length <= MAX_LINKS ? joined : []
+}
+
+/** As the layout would spread them, but a box that joins their row does not move them. */
+const pinned = (boxes: readonly Box[], width: number): readonly Box[] =>
+  boxes.map((box, index) => ({
+    ...box,
+    at: 0.5 + (index - (boxes.length - 1) / 2) * Math.min(MAX_PITCH / width, 1 / (boxes.length + 1)),
+  }))
+
+const byKey = (a: { readonly key: string }, b: { readonly key: string }): number =>
+  a.key < b.key ? -1 : Number(a.key > b.key)
+
+/** Everything stands in the order of its name, which no command changes. */
+export function drawingByNode(unsorted: MapContext, { width, isFlat }: Arrangement): Drawing {
+  const context = { ...unsorted, workloads: unsorted.workloads.toSorted(byKey) }
+  const { wires, objects, strings } = context
+  const cards = context.cards.toSorted(byKey)
+  const { nodes } = objects.scene
   const clients = clientsOf(context)
   const tray: Area = { id: 'unscheduled', kind: 'Area', name: strings.unscheduled, tone: 'idle', boxes: [] }
   const { unreadNodes = [] } = objects
   const nodeNames = [...nodes.map(({ name }) => name), ...unreadNodes]
   const waiting = withPods(context, tray, (pod) => !nodeNames.includes(pod.node))
+  const isPassing = waiting.boxes.length <= MAX_PASSING_PODS && !waiting.lines?.length && !waiting.isDense
+  const passing = isPassing ? waiting.boxes.map((box) => ({ ...box!, at: 1 })) : []
   const machines: readonly Item[] = [
     ...nodes.map((node) => nodeArea(context, node)),
     ...unreadNodes.map((name) =>
       withPods(context, { id: `machine ${name}`, kind: 'Area', name, boxes: [] }, (pod) => pod.node === name),
     ),
     ...(objects.unjoined ?? []).map((machine) => machineArea(context, machine)),
-    ...(waiting.boxes.length > 0 ? [waiting] : []),
+    ...(waiting.boxes.length > passing.length ? [waiting] : []),
   ]
-  const order = [...linked].reverse()
-  const inOrderOfPods = cards.toSorted((a, b) => order.indexOf(b.id) - order.indexOf(a.id))
+  const boxesOf = (type: Card['type']): readonly Box[] =>
+    cards.filter((card) => card.type === type).map((card) => cardBox(context, card))
+  const isCramped = context.detail === 'tiles' || (context.detail === 'brief' && isFlat)
+  const records = [...cards.flatMap((card) => recordItems(context, card, isCramped)), ...boxesOf('route')]
+  const entrances = pinned([...clients.map(({ box }) => box), ...boxesOf('service')], width)
+  const isNeeded = ({ tone }: Item): boolean => !context.isStrip || tone === 'bad'
   const above = [
-    ...clients.map(({ box }) => box),
-    ...inOrderOfPods.flatMap((card) => boxesAbove(context, card, linked)),
+    [...clusterFaults(context), ...records.filter(isNeeded)],
+    [...entrances.filter(isNeeded), ...passing],
   ]
+  const backends = [...clients.flatMap((client) => client.wires), ...wires.filter(({ type }) => type === 'backend')]
   return {
-    rows: [
-      [...clusterFaults(context), ...above.filter(({ tone }) => !context.isStrip || tone === 'bad')],
-      machines,
-      controlPlaneRow(context),
-    ],
-    links: [
-      ...clients.flatMap((client) => client.wires.map(linkOf)),
-      ...shown.flatMap(({ wire, workload }) => endpointLinks(context, wire, podsOf(workload))),
-    ],
+    rows: [...above, machines, controlPlaneRow(context)],
+    links: [...backends.map(linkOf), ...serviceLinks(context)],
   }
 }

@@ -1,11 +1,13 @@
 /** The boxes of routes, Services, workloads and the objects of a topic. */
 import { unique } from '#engine/std/lists.ts'
 import type { Box, Line } from '../../../../shared/drawing/model.ts'
+import { shortPodName } from '../../../../shared/drawing/short-pod-name.ts'
 import type { Card, ObjectCard, RouteCard, ServiceCard, WorkloadCard } from '../graph.ts'
-import { type Autoscaler, namespaceIn, objectId, podsOf } from '../model.ts'
-import { countText, fill } from '../strings.ts'
+import { type Autoscaler, namespaceIn, objectId, type PodGroup, podsOf } from '../model.ts'
+import { countText, fill, symptomText } from '../strings.ts'
 import type { MapContext } from './context.ts'
 import { phrase, problemLines, tagLines } from './lines.ts'
+import { showsOwnSymptom } from './pods.ts'
 
 /** The short names of kubectl. */
 const CAPTIONS = new Map([
@@ -52,7 +54,7 @@ function serviceDetails(context: MapContext, card: ServiceCard): Partial<Box> {
     name: `Service ${card.name}`,
     caption: service.address === 'None' ? context.strings.headless : type,
     fullName: `${service.key}, ${service.address}:${service.ports}`,
-    status: reaches ? `→ ${reaches}` : undefined,
+    status: reaches ? `→ ${shortPodName(reaches)}` : undefined,
     lines: accessLines(context, card),
   }
 }
@@ -99,6 +101,16 @@ function namespaceLines({ namespaces, strings, wires }: MapContext, { id, key }:
   return isKnown || !namespace ? [] : [{ text: `${strings.namespace} ${namespace}`, wraps: true }]
 }
 
+function unsaidProblems(context: MapContext, card: Card): readonly string[] {
+  if (card.type !== 'workload') return card.problems
+  const { symptoms } = card.workload
+  const shown = podsOf(card.workload).filter((pod) => showsOwnSymptom(context, pod))
+  const said = symptoms
+    .filter(({ type, detail }) => type === 'status' && shown.some(({ symptom }) => symptom!.detail === detail))
+    .map((symptom) => symptomText(symptom, context.strings))
+  return card.problems.filter((problem) => !said.includes(problem))
+}
+
 export function cardBox(context: MapContext, card: Card, tags = context.tags[card.id]): Box {
   const { id, kind, key, name, problems } = card
   const { lines = [], ...details } = cardDetails(context, card)
@@ -111,6 +123,26 @@ export function cardBox(context: MapContext, card: Card, tags = context.tags[car
     isSelectable: true,
     ...details,
     ...(problems.length > 0 && { tone: 'bad' }),
-    lines: [...namespaceLines(context, card), ...tagLines(context, tags), ...lines, ...problemLines(context, problems)],
+    lines: [
+      ...namespaceLines(context, card),
+      ...tagLines(context, tags),
+      ...lines,
+      ...problemLines(context, unsaidProblems(context, card)),
+    ],
+  }
+}
+
+/** The card of a Deployment's ReplicaSet, or of a CronJob's Job. The end of its name tells it from its siblings. */
+export function groupBox({ colours, strings }: MapContext, { owner, age }: PodGroup): Box {
+  const { kind, key, name } = owner!
+  const id = objectId(owner!)
+  return {
+    id,
+    kind,
+    name: kind,
+    fullName: key,
+    status: phrase([name.slice(name.lastIndexOf('-') + 1), age === 'old' && strings.old]),
+    colour: colours.get(id),
+    isSelectable: true,
   }
 }

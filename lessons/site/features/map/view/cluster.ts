@@ -1,5 +1,5 @@
 /** The parts of the cluster itself: its control plane, its nodes and its DNS. */
-import type { Area, Box } from '../../../../shared/drawing/model.ts'
+import type { Area, Box, Line } from '../../../../shared/drawing/model.ts'
 import type { NodeView } from '../../../ui/cluster/scene.ts'
 import { CLUSTER_DNS, failingComponentsOf, hasDnsFailed, KEYS, nodeProblems } from '../cluster-health.ts'
 import { objectId } from '../model.ts'
@@ -31,6 +31,8 @@ export function controlPlaneRow(context: MapContext): readonly Area[] {
 export function nodeBox(context: MapContext, node: NodeView): Box {
   const { objects, strings } = context
   const problems = nodeProblems(node, objects, strings)
+  const isOutdated = context.offersHelp && node.ready && !node.powered
+  const outdated: Line = { text: strings.outdatedRecord, tone: 'warning', wraps: true }
   return {
     id: objectId({ resource: 'nodes', key: node.name }),
     kind: 'Node',
@@ -39,7 +41,8 @@ export function nodeBox(context: MapContext, node: NodeView): Box {
     status: node.zone && `${strings.zone} ${node.zone}`,
     ...(node.cordoned && { status: strings.cordoned, tone: 'changed' }),
     ...(problems.length > 0 && { tone: 'bad' }),
-    lines: problemLines(context, problems),
+    lines: [...problemLines(context, problems), ...(isOutdated ? [outdated] : [])],
+    isOutdated,
     isSelectable: true,
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Chooses the most detailed drawing that fits the map's pane.
  *
- * When room is short, the map shortens the names of Pods, as in `web…x2k9p`, and only names healthy workloads that
+ * When room is short, the map leaves out the status of ready Pods, and only names healthy workloads that
  * stand alone in other namespaces. Next it takes some of the terminal's height and draws Pods as tiles, and in the end
  * it scrolls.
  */

@@ -4,20 +4,10 @@
  * A green label is one by which a Service selects the Pods, or under the topic NetworkPolicies, one by which a policy
  * does.
  */
-import type { Line, Tone } from '../../../../shared/drawing/model.ts'
-import type { PodDisplayState } from '../../../ui/cluster/scene.ts'
+import type { Line } from '../../../../shared/drawing/model.ts'
+import { POD_TONES } from '../../../../shared/drawing/pod-states.ts'
 import type { Tag } from '../topics.ts'
 import type { MapContext } from './context.ts'
-
-export const HEALTH_TONES: Readonly<Record<PodDisplayState, Tone>> = {
-  waiting: 'idle',
-  starting: 'warning',
-  ready: 'normal',
-  unready: 'warning',
-  failing: 'bad',
-  done: 'idle',
-  leaving: 'gone',
-}
 
 const MAX_TAGS = 8
 const NEARLY_FULL = 0.9
@@ -33,7 +23,7 @@ function tagLine({ strings }: MapContext, { field, value, isLink, isWarning, isD
   if (share !== undefined) return { text, fill: share, tone: share < NEARLY_FULL ? 'good' : 'warning' }
   if (isData) return { text, isData }
   if (health === 'failing' || health === 'unready')
-    return { text: phrase([text, strings.notReady]), tone: HEALTH_TONES[health], wraps: true }
+    return { text: phrase([text, strings.notReady]), tone: POD_TONES[health], wraps: true }
   if (isWarning) return { text, tone: 'warning', wraps: true }
   return { text, tone: isLink ? 'good' : undefined, wraps: true }
 }

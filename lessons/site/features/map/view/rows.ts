@@ -1,11 +1,11 @@
 /**
  * Sorts the items of the view by application into rows. Items that are joined by downward wires form a stack, such as a Service above
- * its workload above its disk. Stacks stand side by side on shelves, with callers first. The order follows from the wires alone, so
- * Pods that come and go do not change it.
+ * its workload above its disk. Stacks stand side by side on shelves, with callers first. A stack that has been drawn keeps its
+ * place in that order, whatever happens to its wires.
  */
 import { groupBy } from '#engine/std/group-by.ts'
 import { sum } from '#engine/std/lists.ts'
-import { type Item, isArea } from '../../../../shared/drawing/model.ts'
+import { type Drawing, type Item, isArea } from '../../../../shared/drawing/model.ts'
 import { wantedWidth } from '../../../../shared/drawing/sizes.ts'
 import type { Wire } from '../graph.ts'
 
@@ -81,9 +81,25 @@ function shelvesOf(applications: readonly (readonly Rows[])[], columns: number):
   return shelves
 }
 
+const holdsPods = (item: Item): boolean => isArea(item) || item.kind === 'Pod'
+
+/** The IDs of the items that hold Pods. They are level on each shelf, so this is the order of the stacks. */
+export const placesOfPods = ({ rows }: Drawing): readonly string[] =>
+  rows
+    .flat()
+    .filter(holdsPods)
+    .map(({ id }) => id)
+
+/** What is not in the earlier order comes last. */
+function inEarlierOrder(sets: Rows, order: readonly string[]): Rows {
+  const rankOf = (items: readonly Item[]): number =>
+    Math.min(...items.map(({ id }) => order.indexOf(id)).filter((rank) => rank >= 0), order.length)
+  return sets.toSorted((a, b) => rankOf(a) - rankOf(b))
+}
+
 /** Starts some stacks with empty rows, so that all Pods of a shelf are level. What has no Pods starts at the top. */
 function levelled(shelf: readonly Rows[]): readonly Rows[] {
-  const levels = shelf.map((stack) => stack.findIndex((row) => row.some((item) => isArea(item) || item.kind === 'Pod')))
+  const levels = shelf.map((stack) => stack.findIndex((row) => row.some(holdsPods)))
   return shelf.map((stack, index) => {
     const length = levels[index]! < 0 ? 0 : Math.max(...levels) - levels[index]!
     return [...Array.from({ length }, () => []), ...stack]
@@ -117,12 +133,14 @@ export function arrangedRows(
   items: readonly Item[],
   edges: readonly Edge[],
   { width, columns, isFlat }: Arrangement,
+  order: readonly string[] = [],
 ): Rows {
   const isChain = ({ type, from, to }: Edge): boolean =>
     type !== 'endpoints' && receiversOf(from, edges).length === 1 && sendersOf(to, edges).length === 1
   const downward = edges.filter((edge) => edge.type !== 'call' && edge.type !== 'access' && !(isFlat && isChain(edge)))
-  const applications = connectedSets(inOrderOfCalls(items, edges), edges)
-    .toSorted((a, b) => b.length - a.length)
-    .map((application) => connectedSets(application, downward).map((members) => stackOf(members, downward)))
+  const largestFirst = connectedSets(inOrderOfCalls(items, edges), edges).toSorted((a, b) => b.length - a.length)
+  const applications = inEarlierOrder(largestFirst, order).map((application) =>
+    inEarlierOrder(connectedSets(application, downward), order).map((members) => stackOf(members, downward)),
+  )
   return shelvesOf(applications, columns).flatMap((shelf) => shelfRows(shelf, downward, width))
 }

@@ -1,4 +1,4 @@
-/** Adapts a drawing to the room that its items have got: it shortens names, straightens links and joins those that would tangle. */
+/** Adapts a drawing to the room that its items have got: it drops captions, straightens links and joins those that would tangle. */
 import { groupBy } from '#engine/std/group-by.ts'
 import { sum } from '#engine/std/lists.ts'
 import { type Layout, layoutOf } from '../../../../shared/drawing/layout.ts'

@@ -100,6 +100,7 @@ function ofDeployment(owners: Owners, deployment: Deployment): Replicas {
     groups: sets.map((set) => ({
       ...groupOf(owners, set),
       owner: objectNameOf(set),
+      version: owners.childrenOf(deployment).indexOf(set),
       age: ageAmong(sets.length, set === sets.at(-1)),
     })),
     symptoms,

@@ -1,0 +1,124 @@
+import { describe, expect, test } from 'vitest'
+import { cluster } from '#engine/index.ts'
+import { advance, beginSession, enter, fastForward, undo } from '../../../session/worker/session.ts'
+import { stepActors, waitingActors } from './actors.ts'
+import { onlyReads } from './input.ts'
+import { afterStep, NO_PROGRESS, steppedTo, withScenes } from './progress.ts'
+import { divided } from './room.ts'
+import { nextScenes } from './scenes.ts'
+
+const WEB = cluster({ nodes: 2 })
+WEB.run('kubectl create deployment web --image=nginx --replicas=2 && kubectl expose deployment web --port=80')
+WEB.advance('40s')
+
+const later = (session, millis) => advance(session, session.history.world.now + millis, () => false)
+const afterLine = (line, millis = 5000, session = beginSession('test', 1, WEB.world())) =>
+  later(enter(session, [line]), millis)
+const scenesOf = (session, known?, plays = 'everything') => nextScenes(session, { topic: undefined, known, plays })
+const presentOf = (session, known?) => scenesOf(session, known, 'nothing')[0].activity
+const said = (boxes) => boxes.map(({ name, status }) => `${name}: ${status}`)
+const podCount = ({ objects }) => objects.scene.pods.filter(({ namespace }) => namespace === 'default').length
+
+const SCALE = 'kubectl scale deployment web --replicas=3'
+
+describe('the steps after a command', () => {
+  test('name each actor in order, each with the cluster as it was just then', () => {
+    const scenes = scenesOf(afterLine(SCALE))
+    expect(said(stepActors('en', scenes.at(-1).activity))).toEqual([
+      'You: scales Deployment web from 2 to 3',
+      expect.stringMatching(/^Deployment controller: .*ReplicaSet web-\w+ from 2 to 3$/),
+      expect.stringMatching(/^ReplicaSet controller: had 2, wants 3: creates web…\w{5}$/),
+      expect.stringMatching(/^Scheduler: .*node-\d/),
+      expect.stringMatching(/^kubelet on node-\d: .*starts web…/),
+      expect.stringMatching(/^EndpointSlice controller: /),
+    ])
+    expect(scenes.map(podCount)).toEqual([2, 2, 3, 3, 3, 3])
+    expect(scenes.map(({ activity }) => activity.steps.at(-1).number)).toEqual([1, 2, 3, 4, 5, 6])
+  })
+
+  test('are told once, and go on where the last answer ended', () => {
+    const early = afterLine(SCALE, 250)
+    const known = scenesOf(early).at(-1).activity
+    expect(known.steps).toHaveLength(4)
+    const session = later(early, 5000)
+    const rest = scenesOf(session, known)
+    expect(rest.map(({ activity }) => activity.steps.length)).toEqual([5, 6])
+    expect(scenesOf(session, rest.at(-1).activity)).toMatchObject([{ activity: { isActing: false } }])
+  })
+
+  test('are held back while they may still grow, unless the cluster is paused', () => {
+    const session = afterLine(SCALE, 60)
+    expect(scenesOf(session)).toBeUndefined()
+    expect(scenesOf({ ...session, speed: 0 })[0].activity.isActing).toBe(true)
+  })
+
+  test('stay after a command that only reads, which ends their playback, and start again after another', () => {
+    const scaled = afterLine(SCALE)
+    const known = scenesOf(scaled)[0].activity
+    const [{ activity }, ...more] = scenesOf(afterLine('kubectl get pods', 500, scaled), known, 'new-input')
+    expect([activity.input.line, activity.steps.length, activity.isActing, more]).toEqual([SCALE, 6, false, []])
+    const next = scenesOf(afterLine('kubectl cordon node-1', 500, scaled), known, 'new-input')
+    expect(next).toMatchObject([{ activity: { isActing: true, steps: [{ number: 1 }] } }])
+  })
+
+  test('are only listed after a long wait, or while one runs', () => {
+    for (const session of [afterLine(SCALE, 30_000), fastForward(afterLine(SCALE), 30_000)])
+      expect(scenesOf(session)).toMatchObject([{ activity: { isActing: false, steps: { length: 6 } } }])
+  })
+
+  test('are forgotten by Undo', () => {
+    expect(presentOf(undo(afterLine('kubectl cordon node-1', 500, afterLine(SCALE)))).steps).toEqual([])
+  })
+
+  test('are few for 100 Pods, and a session keeps a bounded number of facts for them', () => {
+    const session = afterLine('kubectl scale deployment web --replicas=100', 15_000)
+    expect(session.history.world.factCount - WEB.world().factCount).toBeGreaterThan(1500)
+    expect(session.transitions).toHaveLength(1500)
+    expect(presentOf(session).steps.at(-1).number).toBeLessThan(10)
+  })
+})
+
+test('a silent node is a countdown on the node controller', () => {
+  const activity = presentOf(afterLine('poweroff node-1', 20_000))
+  expect(said(waitingActors('en', activity))).toEqual([expect.stringMatching(/^Node controller: .*node-1.* \d+ s$/)])
+  expect(waitingActors('en', { ...activity, now: activity.now + 60_000 })).toEqual([])
+})
+
+test.each([
+  ['kubectl get pods | grep web', true],
+  ['k -n shop describe pod web; why', true],
+  ['kubectl rollout status deployment/web', true],
+  ['kubectl rollout undo deployment/web', false],
+  ['kubectl get pods -o name | xargs kubectl delete', false],
+  ['sleep 5 && ssh node-1 systemctl stop kubelet', false],
+])('%s only reads: %s', (line, expected) => {
+  expect(onlyReads(line)).toBe(expected)
+})
+
+test('the map asks for more only after its last step, and stays at a step that the learner has chosen', () => {
+  const scenes = scenesOf(afterLine(SCALE)).slice(0, 2)
+  const first = withScenes(NO_PROGRESS, scenes, 0)
+  const second = afterStep(first, 0)
+  const back = steppedTo(second, 0, 0)
+  const states = [first, second, afterStep(second, 0), back, steppedTo(back, -1, 0)]
+  expect(states.map(({ mode, playback }) => `${mode} ${playback.position}`)).toEqual([
+    'playing 0',
+    'playing 1',
+    'live 1',
+    'held 0',
+    'live 0',
+  ])
+  const present = scenesOf(afterLine(SCALE), undefined, 'nothing')
+  expect(withScenes(first, present, 0)).toMatchObject({ mode: 'live', playback: { position: 2 } })
+  const other = scenesOf(afterLine('kubectl cordon node-1', 500, afterLine(SCALE)))
+  expect(withScenes(first, other, 0).playback.cues).toHaveLength(1)
+})
+
+test.each([
+  [736, 380, undefined, 'beside'],
+  [736, 380, 'policies', 'below'],
+  [390, 600, undefined, 'below'],
+  [390, 150, undefined, 'none'],
+])('in a pane of %d by %d with the topic %s, the actors are %s', (width, height, topic, expected) => {
+  expect(divided({ width, height }, { view: 'applications', topic }).actors).toBe(expected)
+})

@@ -1,0 +1,33 @@
+/** What the worker tells the map about who did what since the learner's last command. */
+import type { Wait } from '#engine/cluster/acts/act.ts'
+import type { Millis } from '#engine/std/time.ts'
+import type { ActStep } from '#shared/drawing/acts/steps.ts'
+import type { MapObjects } from '../model.ts'
+
+/** The learner's last action that may have changed the cluster. The clock and the numbers of the steps start at it. */
+export interface Input {
+  /** The number of facts before it, which identifies it. */
+  readonly factCount: number
+  readonly at: Millis
+  /** Undefined for a fault that was caused with a button. */
+  readonly line: string | undefined
+}
+
+export interface MapActivity {
+  readonly input: Input | undefined
+  readonly now: Millis
+  /** The latest steps since the input, oldest first. */
+  readonly steps: readonly ActStep[]
+  /** The last step is being played. */
+  readonly isActing: boolean
+  readonly waits: readonly Wait[]
+  /** The steps cover the facts up to this number. */
+  readonly factCount: number
+}
+
+/** One moment of the cluster, as the map draws it. */
+export interface MapScene {
+  readonly objects: MapObjects
+  /** Undefined where the map shows no actors, as in an exam. */
+  readonly activity?: MapActivity | undefined
+}

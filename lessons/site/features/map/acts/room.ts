@@ -1,0 +1,45 @@
+/** Divides the map's pane between the drawing and the actors. It depends only on the pane and the subject, and never on who acts. */
+import type { MapSubject } from '../subject.ts'
+import type { Topic } from '../topics.ts'
+import type { Room } from '../view/fit.ts'
+
+/** These sizes are also in `map.css`. */
+const CLOCK_HEIGHT = 32
+const ACTOR = { width: 236, height: 58 }
+
+/** These topics are about a workload and its Pods. The others link further cards, which need more width. */
+const NARROW_TOPICS: readonly Topic[] = [
+  'labels',
+  'owners',
+  'jobs',
+  'containers',
+  'probes',
+  'images',
+  'resources',
+  'managers',
+  'components',
+]
+const LEAST_WIDTHS = { narrow: 440, wide: 660 }
+
+/** The strip above a phone's terminal has no room for actors. */
+const LEAST_HEIGHT = 250
+
+export interface Division {
+  readonly actors: 'beside' | 'below' | 'none'
+  /** The number of actors that there is room for. */
+  readonly places: number
+  readonly drawing: Room
+}
+
+export const undivided = (pane: Room): Division => ({ actors: 'none', places: 0, drawing: pane })
+
+export function divided(pane: Room, { view, topic }: MapSubject): Division {
+  if (pane.height < LEAST_HEIGHT) return undivided(pane)
+  const isNarrow = view === 'nodes' || !topic || NARROW_TOPICS.includes(topic)
+  const width = pane.width - ACTOR.width
+  const height = pane.height - CLOCK_HEIGHT
+  if (width >= LEAST_WIDTHS[isNarrow ? 'narrow' : 'wide'])
+    return { actors: 'beside', places: Math.floor(height / ACTOR.height), drawing: { width, height } }
+  const places = Math.max(1, Math.floor(pane.width / ACTOR.width))
+  return { actors: 'below', places, drawing: { width: pane.width, height: height - ACTOR.height } }
+}

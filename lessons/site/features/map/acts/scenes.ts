@@ -1,0 +1,90 @@
+/**
+ * Answers the map's question "what has happened since I last asked?" in the worker. It reads the session's latest transitions, and
+ * simulates nothing again. The map asks only after it has played the previous answer, so the cluster never waits for it.
+ */
+import type { Act, Actor, Subject } from '#engine/cluster/acts/act.ts'
+import { waitsOf } from '#engine/cluster/acts/waits.ts'
+import type { World } from '#engine/cluster/world.ts'
+import { type Millis, seconds } from '#engine/std/time.ts'
+import { castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
+import { IMMEDIATE } from '#shared/drawing/acts/group-acts.ts'
+import { type ActStep, type StepInRun, stepsIn } from '#shared/drawing/acts/steps.ts'
+import type { ActivityType } from '#shared/drawing/acts/strings.ts'
+import type { Session } from '../../../session/worker/session.ts'
+import { isSystemNamespace } from '../../../ui/cluster/system-namespaces.ts'
+import { namespaceIn } from '../model.ts'
+import type { Topic } from '../topics.ts'
+import { mapObjectsOf } from '../worker/objects.ts'
+import { lastInputOf } from './input.ts'
+import type { MapActivity, MapScene } from './model.ts'
+
+/** The list of acts has this many. */
+const MAX_STEPS = 12
+
+/** One answer plays this many steps at most. The next answer goes on from there. */
+const MAX_SCENES = 6
+
+/** The map falls no further behind the cluster. It lists older steps without playing them. */
+const MAX_LAG: Millis = seconds(20)
+
+/** The Pods of a large workload start over several seconds, and are still one step. */
+const SAME_STEP: Millis = seconds(3)
+
+/** A step that is still growing is held back for this long at most. */
+const MAX_HOLD: Millis = 500
+
+/** Only the lessons about addresses have introduced kube-proxy. That a kubelet learns of a Pod follows from its binding. */
+function isShown(topic: Topic | undefined, actor: Actor, type: ActivityType, { key }: Subject): boolean {
+  if (actor.role === 'user') return type !== 'remove'
+  if (actor.role === 'proxy' && topic !== 'addresses') return false
+  if (type === 'receive' || isRoutine(actor, type)) return false
+  return castNameOf(actor) !== undefined && !isSystemNamespace(namespaceIn(key))
+}
+
+export interface SceneRequest {
+  readonly topic: Topic | undefined
+  /** What the map has got so far. */
+  readonly known: MapActivity | undefined
+  /** `new-input` skips the rest of the known input's steps, and `nothing` is for a reader who prefers less motion. */
+  readonly plays: 'everything' | 'new-input' | 'nothing'
+}
+
+const withSteps = (earlier: readonly ActStep[], added: readonly StepInRun[]): readonly ActStep[] =>
+  [...earlier, ...added.map(({ number, acts }) => ({ number, acts }))].slice(-MAX_STEPS)
+
+/**
+ * Returns a scene for each of the next steps, or else one scene of the present. Returns undefined while a step may still grow, so that
+ * "creates 2 Pods" is not told as two steps.
+ */
+export function nextScenes(session: Session, { topic, known, plays }: SceneRequest): readonly MapScene[] | undefined {
+  const { viewedWorld: present, viewedTime, history, transitions, speed, settling } = session
+  const input = viewedTime === undefined ? lastInputOf(history) : undefined
+  const continued = input && known?.input?.factCount === input.factCount ? known : undefined
+  const earlier = continued?.steps ?? []
+  const from = continued?.factCount ?? input?.factCount ?? Infinity
+  const steps = stepsIn(
+    transitions.filter(({ before }) => before.factCount >= from),
+    ({ actor, action, subject }: Act) => isShown(topic, actor, action.type, subject),
+    earlier.at(-1)?.number,
+    SAME_STEP,
+  )
+
+  const sceneOf = (world: World, count: number, isActing: boolean): MapScene => ({
+    objects: mapObjectsOf(world, topic),
+    activity: {
+      input,
+      now: isActing ? steps[count - 1]!.acts.at(-1)!.at : world.now,
+      steps: withSteps(earlier, steps.slice(0, count)),
+      isActing,
+      waits: waitsOf(world).filter(({ actor, reason, subject }) => isShown(topic, actor, reason.type, subject)),
+      factCount: world.factCount,
+    },
+  })
+
+  const lag = present.now - (steps[0]?.acts[0]?.at ?? -Infinity)
+  const isWanted = plays === 'everything' || (plays === 'new-input' && !continued)
+  if (!isWanted || settling || lag > MAX_LAG) return [sceneOf(present, steps.length, false)]
+  const isGrowing = steps.some(({ acts }) => present.now - acts.at(-1)!.at <= IMMEDIATE)
+  if (isGrowing && speed > 0 && lag < MAX_HOLD) return undefined
+  return steps.slice(0, MAX_SCENES).map(({ after }, index) => sceneOf(after, index + 1, true))
+}

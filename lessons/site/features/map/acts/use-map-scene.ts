@@ -1,0 +1,100 @@
+/** Follows the cluster, and plays its steps slowly. It falls behind meanwhile, and catches up at once when the learner acts again. */
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { ACT_MILLIS, nextAct, previousAct } from '#shared/drawing/acts/playback.ts'
+import { prefersReducedMotion } from '#shared/reduced-motion.ts'
+import { onCommandSent, queriesOf } from '../../../session/cluster-worker.ts'
+import type { WorkerCommand } from '../../../session/messages.ts'
+import { getState } from '../../../session/state.ts'
+import { useIsDump, useScene, useUiState } from '../../../session/use-ui-state.ts'
+import type { Scene } from '../../../ui/cluster/scene.ts'
+import type { Topic } from '../topics.ts'
+import { useAnswer } from '../use-map-data.ts'
+import type { MapScene } from './model.ts'
+import { afterStep, latestScene, NO_PROGRESS, steppedTo, withScenes } from './progress.ts'
+
+const mapQueries = queriesOf<typeof import('../queries.ts')>('map/queries')
+
+const dumpQueries = queriesOf<typeof import('../dump-queries.ts')>('map/dump-queries')
+
+const MIN_PAUSE = 60
+
+/** These end the playback. */
+const INTERRUPTIONS: readonly WorkerCommand['type'][] = ['enter', 'inject', 'wait', 'settle', 'step']
+
+/** After these, the known steps may never have happened. */
+const REWINDS: readonly WorkerCommand['type'][] = ['start', 'open', 'undo', 'redo', 'seek', 'branch']
+
+const hasContent = (scene: Scene): boolean =>
+  [scene.pods, scene.deployments, scene.services, scene.routes, scene.claims, scene.activity].some(
+    (list) => list.length > 0,
+  )
+
+/** Without a topic, a cluster that is still empty and untouched is drawn from the page's own data, so the worker loads no code for it. */
+function useEmptyScene(topic: Topic | undefined): MapScene | undefined {
+  const scene = useScene()
+  const whole = useUiState((state) => state.scene)
+  const isTroubled = whole?.members !== undefined || whole?.pods.some(({ isUnhealthy }) => isUnhealthy) === true
+  const isInUse = useUiState(({ frame }) => Boolean(frame?.traffic?.length || frame?.undoable))
+  const isSimple = !(useIsDump() || isTroubled || isInUse || topic)
+  return useMemo(() => {
+    if (!scene || !isSimple || hasContent(scene)) return undefined
+    return { objects: { scene, workloads: [], nodes: [], failingComponents: [], senders: [] } }
+  }, [scene, isSimple])
+}
+
+export interface ShownScene {
+  readonly scene: MapScene | 'failed' | undefined
+  /** Each is undefined if there is no such step. */
+  readonly onPrevious: (() => void) | undefined
+  readonly onNext: (() => void) | undefined
+}
+
+export function useMapScene(isVisible: boolean, topic: Topic | undefined, showsActs: boolean): ShownScene {
+  const [progress, setProgress] = useState(NO_PROGRESS)
+  const { playback, mode } = progress
+  // A change of this number drops the answer that is on its way.
+  const [commandCount, setCommandCount] = useState(0)
+  const interruption = useRef<'skip' | 'forget'>()
+  useEffect(
+    () =>
+      onCommandSent(({ type }) => {
+        if (REWINDS.includes(type)) interruption.current = 'forget'
+        else if (INTERRUPTIONS.includes(type)) interruption.current ??= 'skip'
+        else return
+        setProgress((last) => ({ ...last, mode: 'live' }))
+        setCommandCount((count) => count + 1)
+      }),
+    [],
+  )
+
+  async function ask(): Promise<readonly MapScene[] | undefined> {
+    if (getState().dump) return [{ objects: await dumpQueries.objects() }]
+    if (!showsActs) return [{ objects: await mapQueries.objects(topic) }]
+    const known = interruption.current === 'forget' ? undefined : latestScene(progress)?.activity
+    const plays = interruption.current ? 'new-input' : 'everything'
+    return mapQueries.scenes({ topic, known, plays: prefersReducedMotion() ? 'nothing' : plays })
+  }
+  const empty = useEmptyScene(topic)
+  const answer = useAnswer(ask, isVisible && !empty && mode === 'live', MIN_PAUSE, `${topic} ${commandCount}`)
+  useLayoutEffect(() => {
+    const scenes = empty ? [empty] : answer
+    if (typeof scenes !== 'object') return
+    const forgets = interruption.current === 'forget'
+    if (!empty) interruption.current = undefined
+    setProgress((last) => withScenes(forgets ? NO_PROGRESS : last, scenes, performance.now()))
+  }, [answer, empty])
+
+  useEffect(() => {
+    if (mode !== 'playing') return undefined
+    const timer = setTimeout(() => setProgress((last) => afterStep(last, performance.now())), ACT_MILLIS)
+    return () => clearTimeout(timer)
+  }, [progress])
+
+  const previous = previousAct(playback, () => false)
+  const stepper = (position: number) => (): void => setProgress(steppedTo(progress, position, performance.now()))
+  return {
+    scene: answer === 'failed' ? answer : playback.cues[playback.position]?.scene,
+    onPrevious: previous < 0 ? undefined : stepper(previous),
+    onNext: mode === 'live' ? undefined : stepper(nextAct(playback)),
+  }
+}
