@@ -17,7 +17,7 @@ show:
     store:
       shape: records
       values:
-        newest: kubectl get pods --sort-by=.metadata.creationTimestamp -o name | tail -n 1 | sed 's/.*-/web-…/'
+        newest: kubectl get pods --sort-by=.metadata.creationTimestamp -o name | tail -n 1 | sed 's/.*-/web…/'
         image: kubectl get pods --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].spec.containers[0].image}'
       label: { en: Every new Pod is a copy of the template, zh-cn: 每个新 Pod 都是照模板复制的 }
       heading: [{ when: { after: delete }, text: { en: After the deletion, zh-cn: 删除之后 } }, { when: { after: fix }, text: { en: After the correction, zh-cn: 改正之后 } }, { en: At first, zh-cn: 起初 }]

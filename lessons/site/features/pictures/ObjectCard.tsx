@@ -3,7 +3,6 @@
  * the result.
  */
 import type { ComponentChildren, JSX } from 'preact'
-import { POD_STATE_NAMES } from '#shared/drawing/pod-states.ts'
 import { kindNamed } from '#shared/kind-shapes.ts'
 import { shapeOfLabel } from '#shared/label-shapes.ts'
 import { ObjectCard as Card, type CardProps, type Tone } from '#shared/object-card.ts'
@@ -12,6 +11,7 @@ import { ActorCircle } from '../../ui/cluster/ActorCircle.tsx'
 import { KindIcon } from '../../ui/cluster/KindIcon.tsx'
 import { InlineStatusIcon } from '../../ui/cluster/StatusIcon.tsx'
 import type { PodDisplayState } from '../../ui/cluster/scene.ts'
+import { type PodState, podStateText } from './pod-state-text.ts'
 import './pictures.css'
 
 export type { Tone }
@@ -27,17 +27,7 @@ export function ObjectCard(props: CardProps): JSX.Element {
 
 const POD_TONES: Readonly<Partial<Record<PodDisplayState, Tone>>> = { unready: 'warning', failing: 'bad' }
 
-export interface PodCondition {
-  readonly health: PodDisplayState
-  /** As kubectl shows it. */
-  readonly status: string
-}
-
-/** The one word for the state of a Pod. A failure has kubectl's reason. */
-export const podStateText = ({ health, status }: PodCondition, language: Language): string =>
-  health === 'failing' ? status : POD_STATE_NAMES[language][health]
-
-interface PodCardProps extends PodCondition {
+interface PodCardProps extends PodState {
   readonly name: string
   readonly language: Language
   readonly children?: ComponentChildren

@@ -3,7 +3,7 @@ import { CAST } from '#shared/drawing/acts/cast.ts'
 import type { ActorLook, Box } from '#shared/drawing/model.ts'
 import { CONTROLLER_ICON } from '#shared/label-shapes.ts'
 import type { AppliedField, AppliedFields } from './data.ts'
-import { writeRulesOf } from './rules.ts'
+import { isVersion, writeRulesOf } from './rules.ts'
 import type { AppliedStrings } from './strings.ts'
 
 export const fieldName = ({ path }: AppliedField): string => path.split('.').at(-1)!
@@ -47,7 +47,7 @@ export function writersOf(data: AppliedFields, strings: AppliedStrings): readonl
     ? actorBox('merger', name, decisionOf(data, strings), { icon, state: data.isNew ? 'acted' : 'acting' })
     : actorBox('merger', name, job, { icon, state: 'idle' })
 
-  const changed = data.isSubmitted ? [] : data.fields.filter(hasChanged)
+  const changed = data.isSubmitted ? [] : data.fields.filter((field) => hasChanged(field) && !isVersion(field))
   const manager = changed.flatMap(({ managers }) => managers)[0]
   const message = strings.changes(changed.map(fieldName).join(', '))
   // kubectl names its field managers after its commands, such as `kubectl-patch`.

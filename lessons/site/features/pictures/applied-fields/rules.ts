@@ -10,7 +10,7 @@ interface WriteRules {
   readonly ruleOf: (field: AppliedField) => RuleName | undefined
 }
 
-const isVersion = ({ path }: AppliedField): boolean => path === 'metadata.resourceVersion'
+export const isVersion = ({ path }: AppliedField): boolean => path === 'metadata.resourceVersion'
 
 const hasOtherManager = (managers: readonly string[]): boolean => managers.some((manager) => manager !== 'kubectl')
 

@@ -5,8 +5,8 @@ import type { Area, Box, Drawing, Grid, Link, Tone } from '#shared/drawing/model
 import { POD_TONES } from '#shared/drawing/pod-states.ts'
 import { shortPodName } from '#shared/drawing/short-pod-name.ts'
 import type { Language } from '../../../platform/language.ts'
-import { podStateText } from '../ObjectCard.tsx'
 import type { ViewProps } from '../picture.ts'
+import { podStateText } from '../pod-state-text.ts'
 import type { ConfigValue, ConfigValues } from './data.ts'
 import { STRINGS } from './strings.ts'
 

@@ -1,8 +1,8 @@
 /** Draws each key of a ConfigMap or a Secret, and the variables and files that it becomes in a Pod. */
 import { ClusterDrawing } from '#shared/drawing/drawing.ts'
 import { Table } from '#shared/table.ts'
-import { podStateText } from '../ObjectCard.tsx'
 import type { PictureView, ViewProps } from '../picture.ts'
+import { podStateText } from '../pod-state-text.ts'
 import type { ConfigValues } from './data.ts'
 import { configDrawing, shortened } from './drawing.ts'
 import { STRINGS } from './strings.ts'
