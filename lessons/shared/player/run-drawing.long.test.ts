@@ -4,7 +4,7 @@ import { playPlan } from '#engine/check/specs/playback/play.ts'
 import { fault, ONE_READY, PLAN, STORIES, sourceOf, web } from '#engine/check/specs/playback/story/fixtures.ts'
 import '#engine/parts/index.ts'
 import { layoutOf } from '../drawing/layout.ts'
-import { itemsOf } from '../drawing/model.ts'
+import { itemsOf, shapeOfItem } from '../drawing/model.ts'
 import { drawingOf, partIdOf } from './run-drawing.ts'
 import { withShortNames } from './short-names.ts'
 
@@ -193,4 +193,13 @@ test('the nodes of a zone are neighbours', () => {
   )
   const nodes = itemsOf(drawingOf(run, 0, 'en')).filter(({ kind }) => kind === 'Node')
   expect(nodes.map(({ caption }) => caption)).toEqual(['zone a', 'zone a', 'zone b', 'zone b'])
+})
+
+test.each([
+  ['static-rule', ['Deployment']],
+  ['not-refused', ['RoleBinding', 'ClusterRole']],
+  ['two-drains', []],
+])('in the first frame of %s, only records are cards', (name, expected) => {
+  const cards = itemsOf(drawingOf(recorded(story(name)), 0, 'en')).filter((item) => shapeOfItem(item) === 'Card')
+  expect(cards.map(({ kind }) => kind)).toEqual(expected)
 })

@@ -13,6 +13,12 @@ export { partIdOf } from './drawn-faults.ts'
 
 const MAX_SIDE_BY_SIDE = 2
 
+/** These parts are no records in the API server, so they must not be drawn as cards. */
+const DRAWN_KINDS = new Map([
+  ['Host', 'Component'],
+  ['Measure', 'Note'],
+])
+
 const plainText = ({ run, language }: DrawnFrame, sentence: Sentence | undefined): string | undefined =>
   sentence && withShortNames(sentence[language], run)
 
@@ -31,7 +37,7 @@ function partBox(at: DrawnFrame, track: Track<PartState>): Box {
     states.some((state) => state[field]) ? '' : undefined
   return {
     id: track.label,
-    kind,
+    kind: DRAWN_KINDS.get(kind) ?? kind,
     name: plainText(at, title)!,
     caption: plainText(at, caption) ?? roomFor('caption'),
     status: plainText(at, current?.text) ?? roomFor('text'),

@@ -42,7 +42,18 @@ function boxOf(node: GraphNode, showsNamespace: boolean): Box {
   const [tone = 'neutral', status] = marksOf(node)[0] ?? []
   const plain = presence === 'declared' ? 'normal' : 'gone'
   const name = showsNamespace ? namespacedName(node) : namespacedName(node).replace(/^[^/]*\//, '')
-  return { id: object, kind, caption: kind, name, fullName: object, status, tone: tone === 'neutral' ? plain : tone }
+  // Every object is a record, also one whose custom kind is called `Volume`. Only a Service keeps its shape.
+  const isRecord = kind !== 'Service'
+  return {
+    id: object,
+    kind,
+    isRecord,
+    caption: kind,
+    name,
+    fullName: object,
+    status,
+    tone: tone === 'neutral' ? plain : tone,
+  }
 }
 
 const LINK_TYPES: Readonly<Record<GraphEdge['relation'], LinkType>> = {

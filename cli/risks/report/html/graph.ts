@@ -16,6 +16,9 @@ const ENTRY_KINDS: Readonly<Record<EntryPoint['type'], string>> = {
   webhook: 'Webhook',
 }
 
+/** These are no records in the API server, so they must not be drawn as cards. */
+const PROGRAM_KINDS = { 'entry-point': 'Client', host: 'Component' } as const
+
 const MEDIA: Readonly<Record<DataStore['medium'], string>> = {
   container: 'in the container',
   emptyDir: 'on an emptyDir',
@@ -43,7 +46,7 @@ const hasHealth = (node: CallNode): boolean =>
 export function graphDrawingOf(model: ApplicationModel, { nodes, edges }: CallGraph): Drawing {
   const boxOf = (node: CallNode): Box => ({
     id: node.id,
-    kind: node.type === 'entry-point' ? 'Client' : kindOfNode(node),
+    kind: node.type === 'workload' ? kindOfNode(node) : PROGRAM_KINDS[node.type],
     caption: kindOfNode(node),
     name: node.name,
     status: hasHealth(node) ? '' : undefined,

@@ -13,7 +13,10 @@ import { type Description, joinDescriptions, partIdFor, type Topic } from './top
 function mediumWords({ storage, pod: { spec } }: ReplicaData): Sentence {
   if (storage.medium === 'container') return say('In the container', '容器内部')
   if (storage.medium === 'hostPath') return say(`hostPath on ${spec.nodeName}`, `${spec.nodeName}上的hostPath`)
-  if (storage.medium === 'claim') return untranslated(`PVC ${storage.claim.metadata.name}`)
+  if (storage.medium === 'claim') {
+    const { name } = storage.claim.metadata
+    return { en: `Disk of PVC ${name}`, 'zh-cn': `PVC ${name} 的磁盘` }
+  }
   return untranslated(storage.medium === 'emptyDir' ? 'emptyDir' : storage.mount.name)
 }
 
