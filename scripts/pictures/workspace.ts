@@ -45,12 +45,8 @@ export async function workspace(): Promise<Buffer> {
     await runCommand(page, 'kubectl apply -f shop/')
     await page.getByRole('button', { name: 'Wait 30 seconds' }).click()
     await page.locator('.stage-actions').getByText('00:30').waitFor()
-    const pod = await page
-      .locator('.map')
-      .getByText(/^web-\w+-\w+$/)
-      .first()
-      .textContent()
-    await reloadShop(page.locator('.stage .live-shop'), pod!)
+    const id = await page.locator('.map [data-id^="pods default/web-"]').first().getAttribute('data-id')
+    await reloadShop(page.locator('.stage .live-shop'), id!.replace('pods default/', ''))
     await runCommand(page, 'kubectl get pods')
     return await page.screenshot({ animations: 'disabled' })
   } finally {

@@ -1,7 +1,16 @@
 /** Tests "Why?" and `hint` in the playground, an exercise, a drill and an exam. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { buildDrill } from '../../exercises/drills/index.ts'
-import { HYDRATED, runCommand, type Site, seriousViolations, startSite, waitForOutput, waitForPrompt } from './site.ts'
+import {
+  HYDRATED,
+  openMenu,
+  runCommand,
+  type Site,
+  seriousViolations,
+  startSite,
+  waitForOutput,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 
@@ -18,6 +27,8 @@ test('an unhealthy Deployment is explained by keyboard, and the panel closes aft
   const { page, complaints } = await site.open('/playground/')
   await waitForPrompt(page)
   await runCommand(page, 'kubectl create deployment web --image=ngnix')
+  await (await openMenu(page)).getByLabel('Group Pods by node').uncheck()
+  await page.keyboard.press('Escape')
   const mark = page.getByRole('button', { name: 'Why? Deployment default/web: unhealthy' })
   const panel = page.getByRole('dialog', { name: 'Why? Deployment web' })
   await mark.press('Enter')

@@ -55,17 +55,21 @@ export function useMapScene(isVisible: boolean, topic: Topic | undefined, showsA
   // A change of this number drops the answer that is on its way.
   const [commandCount, setCommandCount] = useState(0)
   const interruption = useRef<'skip' | 'forget'>()
+  function interrupt(forgets: boolean): void {
+    interruption.current = forgets ? 'forget' : (interruption.current ?? 'skip')
+    setProgress((last) => ({ ...last, mode: 'live' }))
+    setCommandCount((count) => count + 1)
+  }
   useEffect(
     () =>
       onCommandSent(({ type }) => {
-        if (REWINDS.includes(type)) interruption.current = 'forget'
-        else if (INTERRUPTIONS.includes(type)) interruption.current ??= 'skip'
-        else return
-        setProgress((last) => ({ ...last, mode: 'live' }))
-        setCommandCount((count) => count + 1)
+        if (REWINDS.includes(type) || INTERRUPTIONS.includes(type)) interrupt(REWINDS.includes(type))
       }),
     [],
   )
+  // "Catch up to here" replaces the cluster without a command.
+  const catchUp = useUiState(({ frame }) => frame?.catchUp)
+  useEffect(() => void (catchUp && interrupt(true)), [catchUp])
 
   async function ask(): Promise<readonly MapScene[] | undefined> {
     if (getState().dump) return [{ objects: await dumpQueries.objects() }]
