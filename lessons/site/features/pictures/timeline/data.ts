@@ -3,6 +3,7 @@
  * same command as its cause, so commands that overlap in time are kept apart.
  */
 
+import type { Actor } from '#engine/cluster/acts/act.ts'
 import { storeOf } from '#engine/cluster/world.ts'
 import { getSorted, hasSorted } from '#engine/std/sorted.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -11,7 +12,7 @@ import { itemsOf } from '../option-values.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'
 import { type Fold, foldHistory, type Transition } from '../replay.ts'
 import { effectsOf, slicesSeenByProxy } from './effects.ts'
-import type { Actor, Effect, Step } from './step.ts'
+import type { Effect, Step } from './step.ts'
 
 export interface TimelineData {
   readonly command: Command

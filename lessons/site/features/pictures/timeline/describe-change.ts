@@ -1,76 +1,86 @@
 /**
- * Classifies a write to an API object as an action for the timeline diagram, such as `bind` or `scale`. Heartbeats and
- * other routine writes are omitted.
+ * Classifies a write to an API object as an action for the timeline diagram, such as `bind` or `scale`. engine/cluster/acts says what a
+ * write means. The timeline adds the reports of a status, which are no acts, but which cause the next step.
  */
 import { isDeleting, type KubeObject } from '#engine/api/object.ts'
-import type { Deployment, EndpointSlice, Event, Node, Pod } from '#engine/api/types.generated.ts'
-import type { LoggedChange } from '#engine/etcd/store.ts'
+import type { Deployment, Event, Node, Pod } from '#engine/api/types.generated.ts'
+import type { Action as ActAction, Actor } from '#engine/cluster/acts/act.ts'
+import { readyPodsIn } from '#engine/cluster/acts/endpoints.ts'
+import { actsOfWrite } from '#engine/cluster/acts/writes.ts'
+import type { LoggedChange, Store } from '#engine/etcd/store.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
-import { hasReadyCondition } from '../workloads.ts'
 import type { Action, Description } from './step.ts'
 
-const BOOKKEEPING = /^(leases\.|endpoints$|ipaddresses\.|controllerrevisions\.)/
+/** Kubernetes keeps these for itself, unless the user writes one. */
+const BOOKKEEPING = /^(leases\.|endpoints$|controllerrevisions\.)/
 
 /** The kubelet's own steps already show these states. */
 const ROUTINE_STATUS = /^(Pending|ContainerCreating|PodInitializing|Running|Terminating)$/
 
-function describePod(before: Pod, after: Pod): Description | undefined {
-  if (!before.spec.nodeName && after.spec.nodeName) return { action: 'bind', detail: after.spec.nodeName }
-  if (isDeleting(after)) return undefined
-  const { status } = podView(after)
-  if (status !== podView(before).status && !ROUTINE_STATUS.test(status)) return { action: 'podStatus', detail: status }
-  if (hasReadyCondition(before) === hasReadyCondition(after)) return undefined
-  return { action: hasReadyCondition(after) ? 'podReady' : 'podUnready' }
+function describePodStatus(before: KubeObject, after: KubeObject): Description | undefined {
+  if (after.kind !== 'Pod' || isDeleting(after)) return undefined
+  const { status } = podView(after as Pod)
+  const isNews = status !== podView(before as Pod).status && !ROUTINE_STATUS.test(status)
+  return isNews ? { action: 'podStatus', detail: status } : undefined
 }
 
-function describeWorkload(before: Deployment, after: Deployment): Description | undefined {
-  const from = before.spec?.replicas
-  const to = after.spec?.replicas
-  if (from !== to) return { action: 'scale', detail: `${from} → ${to}` }
+function describeAct(action: ActAction | undefined, object: KubeObject): Description | undefined {
+  switch (action?.type) {
+    case 'bind':
+      return { action: 'bind', detail: action.node }
+    case 'scale':
+      return { action: 'scale', detail: `${action.from} → ${action.to}` }
+    case 'mark-ready':
+      return object.kind === 'Node' ? { action: 'nodeStatus', detail: 'Ready' } : { action: 'podReady' }
+    case 'mark-not-ready':
+    case 'mark-silent':
+      return object.kind === 'Node' ? { action: 'nodeStatus', detail: 'NotReady' } : { action: 'podUnready' }
+    case 'list-endpoint':
+    case 'unlist-endpoint':
+      return { action: 'endpoints', detail: String(readyPodsIn(object).length) }
+    default:
+      return undefined
+  }
+}
+
+function describeReadyReplicas(before: Deployment, after: Deployment): Description | undefined {
   const ready = after.status?.readyReplicas ?? 0
   if (ready === (before.status?.readyReplicas ?? 0)) return undefined
-  return { action: 'readyReplicas', detail: `${ready}/${to}` }
+  return { action: 'readyReplicas', detail: `${ready}/${after.spec?.replicas}` }
 }
 
 const taintsOf = ({ spec }: Node): readonly string[] =>
   (spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`)
 
-function describeNode(before: Node, after: Node): Description | undefined {
-  const isReady = hasReadyCondition(after as never)
-  if (isReady !== hasReadyCondition(before as never))
-    return { action: 'nodeStatus', detail: isReady ? 'Ready' : 'NotReady' }
-  const added = taintsOf(after).filter((taint) => !taintsOf(before).includes(taint))
-  return added.length > 0 ? { action: 'taint', detail: added.join(', ') } : undefined
+function describeTaints(before: Node, after: Node): Description | undefined {
+  const earlier = taintsOf(before)
+  const later = taintsOf(after)
+  const added = later.filter((taint) => !earlier.includes(taint))
+  if (added.length > 0) return { action: 'taint', detail: added.join(', ') }
+  return later.length < earlier.length ? { action: 'update' } : undefined
 }
 
-export const readyPodsIn = (slice: KubeObject | undefined): readonly string[] =>
-  ((slice as EndpointSlice | undefined)?.endpoints ?? [])
-    .filter(({ conditions }) => conditions?.ready)
-    .map(({ targetRef }) => `Pod ${targetRef?.namespace}/${targetRef?.name}`)
-
-const describeSlice = (before: KubeObject, after: KubeObject): Description | undefined =>
-  readyPodsIn(before).join() === readyPodsIn(after).join()
-    ? undefined
-    : { action: 'endpoints', detail: String(readyPodsIn(after).length) }
-
-const DESCRIBERS: Readonly<Record<string, (before: never, after: never) => Description | undefined>> = {
-  Pod: describePod,
-  Deployment: describeWorkload,
-  ReplicaSet: describeWorkload,
-  StatefulSet: describeWorkload,
-  Node: describeNode,
-  EndpointSlice: describeSlice,
+const REPORTS: Readonly<Record<string, (before: never, after: never) => Description | undefined>> = {
+  Deployment: describeReadyReplicas,
+  ReplicaSet: describeReadyReplicas,
+  StatefulSet: describeReadyReplicas,
+  Node: describeTaints,
 }
 
-const specOf = (object: KubeObject): string => JSON.stringify((object as { readonly spec?: unknown }).spec)
-
-export function describeChange({ resource, before, after }: LoggedChange, isByUser: boolean): Description | undefined {
-  if (BOOKKEEPING.test(resource) && (!isByUser || resource.startsWith('ipaddresses.'))) return undefined
+/** `store` is the store before the write. */
+export function describeChange(change: LoggedChange, actor: Actor, store: Store): Description | undefined {
+  const { resource, before, after } = change
+  const isByUser = actor.role === 'user'
+  if (resource.startsWith('ipaddresses.') || (BOOKKEEPING.test(resource) && !isByUser)) return undefined
   if (!before) return { action: 'create' }
   if (!after) return { action: 'remove' }
   if (!isDeleting(before) && isDeleting(after)) return { action: 'terminate' }
-  const described = DESCRIBERS[after.kind]?.(before as never, after as never)
-  return described ?? (isByUser || specOf(before) !== specOf(after) ? { action: 'update' } : undefined)
+  const action = actsOfWrite(change, actor, store)[0]?.action
+  const described =
+    describePodStatus(before, after) ??
+    describeAct(action, after) ??
+    REPORTS[after.kind]?.(before as never, after as never)
+  return described ?? (isByUser || action?.type === 'update' ? { action: 'update' } : undefined)
 }
 
 const KUBELET_ACTIONS: Readonly<Record<string, Action>> = { Pulling: 'pull', Started: 'start', Killing: 'kill' }

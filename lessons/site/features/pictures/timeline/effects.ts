@@ -5,30 +5,22 @@
 import { type KubeObject, keyFor, keyOf } from '#engine/api/object.ts'
 import type { Event, Pod } from '#engine/api/types.generated.ts'
 import { SERVICE_NAME_LABEL } from '#engine/api/well-known-names.ts'
+import { type Actor, controllerNamed, KUBE_PROXY, kubeletOn, SCHEDULER } from '#engine/cluster/acts/act.ts'
+import { writerOf } from '#engine/cluster/acts/acts.ts'
+import { endpointChanges, readyPodsIn } from '#engine/cluster/acts/endpoints.ts'
 import type { Fact } from '#engine/cluster/fact.ts'
 import { sharedInformerOf, storeOf, type World } from '#engine/cluster/world.ts'
 import { changesSince, collectionOf, type LoggedChange } from '#engine/etcd/store.ts'
 import { getSorted } from '#engine/std/sorted.ts'
 import { visitDifferences } from '#engine/std/sorted-differences.ts'
 import type { Transition } from '../replay.ts'
-import { describeChange, describeEvent, readyPodsIn } from './describe-change.ts'
-import type { Actor, Description, Effect } from './step.ts'
-
-const USER: Actor = { role: 'user', name: 'kubectl' }
-const SCHEDULER: Actor = { role: 'scheduler', name: 'kube-scheduler' }
-const kubeletOn = (name: string): Actor => ({ role: 'kubelet', name })
+import { describeChange, describeEvent } from './describe-change.ts'
+import type { Description, Effect } from './step.ts'
 
 const idOf = (object: KubeObject): string => `${object.kind} ${keyOf(object)}`
 
 const ownersOf = ({ metadata }: KubeObject): readonly string[] =>
   (metadata.ownerReferences ?? []).map(({ kind, name }) => `${kind} ${keyFor(metadata.namespace, name)}`)
-
-function writerOf(fact: Fact, { metadata }: KubeObject): Actor {
-  if ('terminal' in fact && !('machine' in fact)) return USER
-  if (fact.type === 'request/arrived') return { role: 'controller', name: fact.client }
-  if (fact.type === 'component/requested') return fact.from === 'kube-scheduler' ? SCHEDULER : kubeletOn(fact.from)
-  return { role: 'client', name: metadata.managedFields?.at(-1)?.manager ?? 'client' }
-}
 
 /** These controllers change a Pod because of its node. */
 const WATCHES_NODES = /^(node-lifecycle|taint-eviction|daemon-set|pod-garbage)/
@@ -43,18 +35,17 @@ function triggersOf(
   if (role === 'user') return []
   if (role === 'scheduler' || role === 'kubelet' || action === 'readyReplicas') return [idOf(object)]
   if (name === 'horizontal-pod-autoscaler' && 'key' in fact) return [`HorizontalPodAutoscaler ${fact.key}`]
-  const was = readyPodsIn(before)
-  const is = readyPodsIn(after)
-  const changedPods = [...was, ...is].filter((pod) => was.includes(pod) !== is.includes(pod))
+  const { added, removed } = endpointChanges(before, after)
+  const changedPods = [...removed, ...added].map((key) => `Pod ${key}`)
   if (before && changedPods.length > 0) return changedPods
   const node = WATCHES_NODES.test(name) ? [`Node ${(object as Pod).spec?.nodeName}`] : []
   return [idOf(object), ...ownersOf(object), ...node]
 }
 
-function effectOfWrite(fact: Fact, change: LoggedChange): Effect | undefined {
+function effectOfWrite({ before, fact }: Transition, change: LoggedChange): Effect | undefined {
   const object = (change.after ?? change.before)!
   const actor = writerOf(fact, object)
-  const description = describeChange(change, actor.role === 'user')
+  const description = describeChange(change, actor, storeOf(before))
   if (!description) return undefined
   const { key, revision } = change
   const reactsTo = triggersOf(actor, change, description, fact)
@@ -66,10 +57,10 @@ function reporterOf(fact: Fact, { source, reportingComponent, reportingInstance 
   const component = reportingComponent || source?.component || ''
   if (component === 'kubelet') return kubeletOn(source?.host ?? reportingInstance ?? '')
   if (component.endsWith('scheduler')) return SCHEDULER
-  return { role: 'controller', name: 'client' in fact ? fact.client : component }
+  return controllerNamed('client' in fact ? fact.client : component)
 }
 
-function effectOfEvent(fact: Fact, { before, after }: LoggedChange): Effect | undefined {
+function effectOfEvent({ fact }: Transition, { before, after }: LoggedChange): Effect | undefined {
   const event = after as Event | undefined
   const description = event && describeEvent(event, before !== undefined)
   if (!description) return undefined
@@ -99,7 +90,7 @@ function proxyEffects({ before, after }: Transition): readonly Effect[] {
     effects.push({
       action: 'rules',
       detail: String(readyPodsIn(is).length),
-      actor: { role: 'proxy', name: 'kube-proxy' },
+      actor: KUBE_PROXY,
       kind: 'Service',
       key: keyFor(namespace, labels?.[SERVICE_NAME_LABEL] ?? ''),
       reactsTo: [`EndpointSlice ${sliceKey}`],
@@ -114,11 +105,7 @@ function faultEffects({ before, after }: Transition): readonly Effect[] {
   const effects: Effect[] = []
   visitDifferences(before.faults.down, after.faults.down, (key, _was, is) => {
     const isNode = getSorted(after.machines, key) !== undefined
-    const actor: Actor = isNode
-      ? kubeletOn(key)
-      : key === SCHEDULER.name
-        ? SCHEDULER
-        : { role: 'controller', name: key }
+    const actor: Actor = isNode ? kubeletOn(key) : key === SCHEDULER.name ? SCHEDULER : controllerNamed(key)
     const ids = [`Node ${key}`]
     effects.push({
       action: 'fault',
@@ -139,7 +126,9 @@ export function effectsOf(transition: Transition): readonly Effect[] {
   return [
     ...faultEffects(transition),
     ...(fact.type === 'sandbox/created' ? sandboxEffects(after, fact.machine, fact.pod) : []),
-    ...changes.flatMap((change) => (change.resource === 'events' ? effectOfEvent : effectOfWrite)(fact, change) ?? []),
+    ...changes.flatMap(
+      (change) => (change.resource === 'events' ? effectOfEvent : effectOfWrite)(transition, change) ?? [],
+    ),
     ...proxyEffects(transition),
   ]
 }

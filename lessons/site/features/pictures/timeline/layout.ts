@@ -2,7 +2,8 @@
  * Lays out the timeline diagram, which shows the steps that followed a command. Each actor (a client or a component)
  * has a horizontal lane.
  */
-import type { Actor, Role, Step } from './step.ts'
+import type { Actor } from '#engine/cluster/acts/act.ts'
+import type { Step } from './step.ts'
 
 export type Group = 'client' | 'control' | 'nodes'
 
@@ -15,6 +16,8 @@ export interface Lane {
   /** Its component takes no step. */
   readonly isIdle: boolean
 }
+
+type Role = Actor['role']
 
 const ROLES: readonly Role[] = ['user', 'client', 'controller', 'scheduler', 'kubelet', 'proxy']
 const GROUPS: Readonly<Record<Role, Group>> = {

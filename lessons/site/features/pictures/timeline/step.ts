@@ -2,15 +2,8 @@
  * The types of the timeline diagram, which shows the steps that components took after a user's command and what caused
  * each.
  */
+import type { Actor } from '#engine/cluster/acts/act.ts'
 import type { Millis } from '#engine/std/time.ts'
-
-export type Role = 'user' | 'client' | 'controller' | 'scheduler' | 'kubelet' | 'proxy'
-
-export interface Actor {
-  readonly role: Role
-  /** The name of the controller or client, or the kubelet's node. */
-  readonly name: string
-}
 
 export type Action =
   | 'create'

@@ -1,7 +1,8 @@
 /** The lane names of the causal timeline, and a sentence for each kind of step. */
 
+import type { Actor } from '#engine/cluster/acts/act.ts'
 import { shortKey } from '#shared/format.ts'
-import type { Action, Actor, Step } from './step.ts'
+import type { Action, Step } from './step.ts'
 
 const CONTROLLERS: Readonly<Record<string, string>> = {
   'deployment-controller': 'Deployment',

@@ -3,6 +3,7 @@
  * Steps have no numbers, which would compete with those of the lesson's lists.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
+import type { Actor } from '#engine/cluster/acts/act.ts'
 import { Legend } from '#shared/chart.ts'
 import { shortDuration } from '#shared/format.ts'
 import { Table } from '#shared/table.ts'
@@ -24,7 +25,7 @@ import {
   UPRIGHT_CHIP_WIDTH,
 } from './layout.ts'
 import { PLAIN_TIMELINE_STRINGS } from './plain-strings.ts'
-import type { Actor, Step } from './step.ts'
+import type { Step } from './step.ts'
 import { controllerName, sentenceOf, TIMELINE_STRINGS } from './strings.ts'
 import '../pictures.css'
 
