@@ -113,6 +113,37 @@ test.each([
   expect(lineTexts(volumesDrawing(frames.at(-1)!), 'volume small')).toEqual(['2Gi · RWO', reason])
 })
 
+const rowsOf = ({ rows }: Drawing): readonly string[] =>
+  rows.map((row) => row.map(({ name }) => name.replace(/…\w{5}/, '')).join(', '))
+
+test('each actor stands beside what it looks after', async () => {
+  expect(rowsOf(volumesDrawing((await propsOf<never>('claim-binding', 0))[0]!))).toEqual([
+    'web',
+    'PVC orders, Volume controller',
+    'PV large, PV small',
+  ])
+  const reclaim = volumesDrawing((await propsOf<never>('reclaim-policy', 0))[0]!)
+  expect(rowsOf(reclaim)).toEqual([
+    'web',
+    'PVC orders, PVC protection controller',
+    'PV, Volume controller',
+    'Disk, Provisioner',
+  ])
+  expect(lineTexts(reclaim, reclaim.rows[2]![0]!.id)).toBeUndefined()
+})
+
+test('the protection controller waits, and points at the claim, only while that is terminating', async () => {
+  const drawings = (await propsOf<never>('reclaim-policy', 0)).map(volumesDrawing)
+  const waiting = drawings.filter(({ links }) => links.some(({ type, to }) => type === 'wait' && to === 'claim'))
+  expect(new Set(waiting.map(({ rows }) => rows[1]![0]!.status))).toEqual(new Set(['Terminating']))
+})
+
+test('a terminating Pod keeps the first place, and its replacement takes the second', async () => {
+  const drawings = (await propsOf<never>('claim-outlives-pod', 0)).map(volumesDrawing)
+  const places = drawings.map(({ rows }) => rows[0]!.findIndex(({ status }) => status === 'Terminating'))
+  expect(new Set(places)).toEqual(new Set([-1, 0]))
+})
+
 test('a disk is drawn as deleted only if a provisioner was seen to delete it', async () => {
   const last = (await propsOf<never>('reclaim-policy', 1)).at(-1)!
   const diskIn = (props: ViewProps<never>) => itemsOf(volumesDrawing(props)).find(({ kind }) => kind === 'Disk')

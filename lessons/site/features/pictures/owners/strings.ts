@@ -55,6 +55,4 @@ const ZH_CN: typeof EN = {
   },
 }
 
-export type OwnerStrings = typeof EN
-
 export const STRINGS = { en: EN, 'zh-cn': ZH_CN } as const
