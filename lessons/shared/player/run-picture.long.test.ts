@@ -114,3 +114,16 @@ test('the picture counts the acts that were left out', () => {
   const run = { ...ROLLOUT, activity: { ...ROLLOUT.activity, omitted: 7 } }
   expect(itemsOf(drawingOf(run, 0, 'en')).at(-1)).toMatchObject({ name: 'Not shown', status: '7 more acts' })
 })
+
+test('acts of one kind share a step, the steps count from 1, and the routine of a kubelet is left out', () => {
+  const { steps } = castOf(story('recreate'), { central: 2, hasKubelets: true })
+  expect(steps.map(({ number }) => number)).toEqual(steps.map((_step, index) => index + 1))
+  expect(steps.find(({ acts }) => acts[0].action.type === 'delete').acts).toHaveLength(2)
+  const types = steps.flatMap(({ acts }) => acts.map(({ action }) => action.type))
+  expect(types.filter((type) => ['receive', 'mark-ready', 'remove'].includes(type))).toEqual([])
+})
+
+test('a controller that a fault hits has a box already, and is no actor', () => {
+  const marker = { type: 'fault', at: 0, fault: { type: 'WatchDelay', target: 'replicaset-controller' } }
+  expect(centralOf({ ...ROLLOUT, markers: [marker] })).not.toContain('replicaset-controller')
+})
