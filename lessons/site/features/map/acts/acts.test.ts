@@ -52,6 +52,15 @@ describe('the steps after a command', () => {
     expect(scenesOf({ ...session, speed: 0 })[0].activity.isActing).toBe(true)
   })
 
+  test('are not held back for long while many Pods are created', () => {
+    expect(scenesOf(afterLine('kubectl scale deployment web --replicas=100', 900))[0].activity.isActing).toBe(true)
+  })
+
+  test('leave out the controllers that no drawing introduces', () => {
+    const activity = presentOf(afterLine('kubectl create namespace shop'))
+    expect(said(stepActors('en', activity))).toEqual(['You: creates Namespace shop'])
+  })
+
   test('stay after a command that only reads, which ends their playback, and start again after another', () => {
     const scaled = afterLine(SCALE)
     const known = scenesOf(scaled)[0].activity
