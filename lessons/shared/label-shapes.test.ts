@@ -19,6 +19,7 @@ test.each([
   ['Pod Security admission', undefined],
   ['Does a Pod have that address?', undefined],
   ['Control plane', undefined],
+  ['Containers start', undefined],
   ['pod', undefined],
 ])('the label "%s" has the shape %s', (label, shape) => {
   expect(shapeOfLabel(label)?.name).toBe(shape)

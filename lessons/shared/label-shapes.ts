@@ -37,11 +37,14 @@ const SHAPES: readonly (readonly [RegExp, LabelShape])[] = [
 /** A kind, perhaps with the name of an object. */
 const RECORD = /^([A-Z]\w*)(?: [a-z][\w.-]*)?$/
 
+/** These have an icon, but a label such as `Containers start` names no record. */
+const NO_RECORDS = ['Client', 'Container', 'Node']
+
 /** Undefined for a label that names nothing in a cluster, such as a question or a step. */
 export function shapeOfLabel(englishLabel: string): LabelShape | undefined {
   const label = englishLabel.replaceAll('`', '')
   const known = SHAPES.find(([pattern]) => pattern.test(label))
   if (known) return known[1]
   const kind = kindNamed(RECORD.exec(label)?.[1] ?? '')
-  return kind === undefined || kind === 'Client' || kind === 'Node' ? undefined : { name: 'record' }
+  return kind === undefined || NO_RECORDS.includes(kind) ? undefined : { name: 'record' }
 }
