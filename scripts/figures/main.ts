@@ -7,6 +7,7 @@ import { figureFileNamed, figureFiles, figureNameOf, lessonOf } from '../../less
 import { type Figure, textIn } from '../../lessons/site/features/figures/file/figure.ts'
 import { PICTURE_MEASURE_PREFIX } from '../../lessons/site/features/figures/file/measure-names.ts'
 import { loadFigure } from '../../lessons/site/features/figures/load.ts'
+import { messagesIn } from '../../lessons/site/features/figures/messages.ts'
 import { loadPictureData } from '../../lessons/site/features/figures/picture-data.ts'
 import { proveFigure } from '../../lessons/site/features/figures/proof.ts'
 import { type Frame, TICK_MILLIS } from '../../lessons/site/features/figures/protocol.ts'
@@ -15,11 +16,12 @@ import type { Sheet } from './screenshots.ts'
 const HELP = `usage: npm run figures -- [NAME...] [--trace] [--screenshots DIR]
 
 Checks the claims of the named figures, or of all. lessons/site/features/figures/file/schema.ts describes them.
-  --trace            Print each change of the Pods, the output and the narration.
+  --trace            Print each change of the Pods, the actors, the output and the narration.
   --screenshots DIR  Draw some frames of each figure, wide and narrow, to DIR/NAME.png. Needs Chromium, but no build.
 `
 
-function describeFrame({ narration, show }: Figure, frame: Frame): string {
+function describeFrame(figure: Figure, frame: Frame): string {
+  const { narration, show } = figure
   const parts = [
     frame.pods.map(({ node, state, status }) => `${node}:${state === 'failing' ? status : state}`).join(' '),
     frame.members.map(({ role }) => role).join(' '),
@@ -29,6 +31,7 @@ function describeFrame({ narration, show }: Figure, frame: Frame): string {
       )
       .join(' '),
     frame.output.split('\n').at(-1),
+    messagesIn(figure, [frame]).at(-1),
     show.events && frame.measures.event,
     `"${textIn(narration[frame.narration]?.text ?? '', 'en').slice(0, 40)}"`,
   ]

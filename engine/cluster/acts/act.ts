@@ -34,20 +34,50 @@ export interface PodCount {
   readonly wanted: number
 }
 
+/** Why the Deployment controller changes the size of a ReplicaSet. */
+export type ScaleCause =
+  /** No other ReplicaSet wants Pods, so this one gets the Deployment's number. */
+  | { readonly type: 'replicas'; readonly replicas: number }
+  /** With the strategy `Recreate`, all old Pods go first. */
+  | { readonly type: 'recreate' }
+  /** The ReplicaSets together want fewer Pods than `maxSurge` allows. */
+  | { readonly type: 'room'; readonly found: number; readonly most: number }
+  /** As many Pods stay available as `maxUnavailable` requires. */
+  | { readonly type: 'spare'; readonly ready: number; readonly least: number }
+
+/** What keeps a Pod from the nodes. `volume` is a volume that they cannot reach, and `claim` a claim that has no volume. */
+export type Obstacle = 'cpu' | 'memory' | 'volume' | 'claim' | 'spread' | 'selector' | 'cordon' | 'taint'
+
+export type EvictionCause = 'taint' | 'preemption' | 'node-gone'
+
+/** What has changed about a Pod that joins the ready endpoints of a Service, or leaves them. */
+export type EndpointCause = 'readiness' | 'selector' | 'deletion'
+
+/** A probe whose failure makes the kubelet replace the container. */
+export type FatalProbe = Exclude<ProbeKind, 'readiness'>
+
 /** What an actor writes to the API server. */
 export type Write =
   | { readonly type: 'create'; readonly count?: PodCount | undefined }
+  /** The Deployment controller creates a ReplicaSet, because none has the Deployment's template. */
+  | { readonly type: 'add-version' }
+  /** A ReplicaSet reports that the API server has refused its new Pod. */
+  | { readonly type: 'fail-to-create' }
   | { readonly type: 'delete'; readonly count?: PodCount | undefined }
   /** A deletion because of a taint, a drain or a preemption. */
-  | { readonly type: 'evict' }
+  | { readonly type: 'evict'; readonly cause?: EvictionCause | undefined }
+  /** The cloud controller manager deletes a Node, because the provider no longer has its instance. */
+  | { readonly type: 'delete-node' }
   /** The end of a deletion that had to wait, for a grace period or a finalizer. */
   | { readonly type: 'remove' }
   | { readonly type: 'update' }
-  | { readonly type: 'scale'; readonly from: number; readonly to: number }
+  | { readonly type: 'scale'; readonly from: number; readonly to: number; readonly cause?: ScaleCause | undefined }
   /** A controller becomes the owner of an object, or stops being it. */
   | { readonly type: 'adopt' | 'release' }
   | { readonly type: 'bind'; readonly node: string }
-  | { readonly type: 'find-no-node' }
+  | { readonly type: 'find-no-node'; readonly obstacle?: Obstacle | undefined }
+  /** The scheduler notes on a claim for which node its volume is to be made. */
+  | { readonly type: 'select-node'; readonly node: string }
   | { readonly type: 'bind-volume'; readonly volume: string }
   /** Marks a PersistentVolume as `Released`, because its claim is gone. */
   | { readonly type: 'release-volume' }
@@ -56,24 +86,32 @@ export type Write =
   /** Lets the deletion of a claim end, because no Pod uses it any more. */
   | { readonly type: 'unprotect-claim' }
   /** Sets the condition `Ready` of a Pod or a node. */
-  | { readonly type: 'mark-ready' | 'mark-not-ready' }
+  | { readonly type: 'mark-not-ready' }
+  /** `isUnprobed` is set for a Pod that has neither a readiness nor a startup probe, and so is ready as soon as it runs. */
+  | { readonly type: 'mark-ready'; readonly isUnprobed?: true }
   /** Sets the condition `Ready` of a node to `Unknown`, because its heartbeats have stopped. */
   | { readonly type: 'mark-silent' }
   /** Adds a Pod to the ready endpoints of a Service, or takes it out. */
-  | { readonly type: 'list-endpoint' | 'unlist-endpoint' }
+  | { readonly type: 'list-endpoint' | 'unlist-endpoint'; readonly cause?: EndpointCause | undefined }
 
 /** What a kubelet or kube-proxy does on a node. The subject is always a Pod. */
 export type NodeAction =
   /** The kubelet learns that a Pod is bound to its node. */
   | { readonly type: 'receive' }
-  | { readonly type: 'start' | 'restart'; readonly container: string }
+  | { readonly type: 'start'; readonly container: string }
+  /** `cause` is the probe that the previous container failed, or else the reason of its exit, such as `OOMKilled`. */
+  | { readonly type: 'restart'; readonly container: string; readonly cause?: string | undefined }
   /** `reason` is what kubectl shows, such as `ErrImagePull`. */
   | { readonly type: 'fail-to-start'; readonly reason: string }
   /** The container has exited by itself, or the kernel has killed it. `reason` is, for example, `Error` or `OOMKilled`. */
   | { readonly type: 'notice-exit'; readonly reason: string }
+  /** A readiness probe fails for the first time in a container that has never been ready, so there is nothing to count. */
+  | { readonly type: 'find-unready' }
   | { readonly type: 'probe-pass'; readonly probe: ProbeKind }
   | { readonly type: 'probe-fail'; readonly probe: ProbeKind; readonly failures: number; readonly threshold: number }
-  | { readonly type: 'pre-stop' | 'sigterm' | 'sigkill' }
+  | { readonly type: 'pre-stop' | 'sigkill' }
+  /** Without a cause, the kubelet has its own reason, such as an eviction or a changed container. */
+  | { readonly type: 'sigterm'; readonly cause?: FatalProbe | 'deletion' | undefined }
   /** Writes the files of a volume again, because its ConfigMap or Secret has changed. */
   | { readonly type: 'refresh-volume' }
   /** kube-proxy starts or stops sending a Service's new connections to the Pod. */
@@ -91,6 +129,10 @@ export interface Act {
 export type WaitReason =
   /** For a heartbeat of a node, which is otherwise marked as not ready. */
   | { readonly type: 'heartbeat' }
+  /** For the moment at which a kubelet renews the Lease of its node. Only `heartbeatsDue` lists these. */
+  | { readonly type: 'next-heartbeat' }
+  /** For a node that fits a Pod. */
+  | { readonly type: 'node'; readonly obstacle?: Obstacle | undefined }
   /** For the end of a Pod's toleration of a taint, after which the Pod is evicted. */
   | { readonly type: 'toleration' }
   /** For the next probe of a container that has not passed it yet, or has failed it `failures` times in a row. */
@@ -106,6 +148,9 @@ export type WaitReason =
   | { readonly type: 'stabilization' }
   /** For kube-proxy's next synchronization, in which it learns of changed endpoints. */
   | { readonly type: 'proxy-sync' }
+
+/** The `until` of a wait that only a change in the cluster can end. Unlike infinity, JSON can hold it. */
+export const NO_DEADLINE: Millis = Number.MAX_SAFE_INTEGER
 
 export interface Wait {
   readonly actor: Actor

@@ -1,8 +1,7 @@
 /** Derives who did what from one fact of a run. It only compares two worlds, so the simulation does not know that it is watched. */
 import type { KubeObject } from '../../api/object.ts'
 import { changesSince } from '../../etcd/store.ts'
-import { recordFrom } from '../../node/kubelet/compact-pod.ts'
-import { visitDifferences } from '../../std/sorted-differences.ts'
+import { getSorted } from '../../std/sorted.ts'
 import type { Fact } from '../fact.ts'
 import type { Transition } from '../replay-steps.ts'
 import { storeOf } from '../world.ts'
@@ -17,6 +16,7 @@ import {
   subjectOf,
   USER,
 } from './act.ts'
+import { recordChangesIn } from './container-changes.ts'
 import { endpointChangesBetween, storeSeenByProxy } from './endpoints.ts'
 import { kubeletActions } from './kubelet-actions.ts'
 import { actsOfWrite } from './writes.ts'
@@ -39,18 +39,18 @@ function writeActs({ before, fact, after }: Transition): readonly Act[] {
 
 const RECEIVE: NodeAction = { type: 'receive' }
 
-function kubeletActs({ before, after }: Transition): readonly Act[] {
-  const acts: Act[] = []
-  visitDifferences(before.machines, after.machines, (node, earlierMachine, laterMachine) => {
-    if (!earlierMachine || !laterMachine?.kubelet.running) return
-    visitDifferences(earlierMachine.pods, laterMachine.pods, (_uid, earlier, later) => {
-      if (!later) return
-      const actions = earlier ? kubeletActions(recordFrom(earlier), recordFrom(later), after.now) : [RECEIVE]
-      for (const action of actions)
-        acts.push({ at: after.now, actor: kubeletOn(node), action, subject: subjectOf(later.pod) })
-    })
-  })
-  return acts
+function kubeletActs(transition: Transition): readonly Act[] {
+  const { now, machines } = transition.after
+  return recordChangesIn(transition)
+    .filter(({ node }) => getSorted(machines, node)!.kubelet.running)
+    .flatMap(({ node, before, after }) =>
+      (before ? kubeletActions(before, after, now) : [RECEIVE]).map((action) => ({
+        at: now,
+        actor: kubeletOn(node),
+        action,
+        subject: subjectOf(after.pod),
+      })),
+    )
 }
 
 function proxyActs({ before, after }: Transition): readonly Act[] {

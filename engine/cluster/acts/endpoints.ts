@@ -1,9 +1,10 @@
 /** Compares the ready endpoints of Services, as the API server has them and as kube-proxy knows them. */
-import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
+import { isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { EndpointSlice } from '../../api/types.generated.ts'
-import { collectionOf, type Store } from '../../etcd/store.ts'
+import { type Collection, collectionOf, type Store } from '../../etcd/store.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import { sharedInformerOf, type World } from '../world.ts'
+import type { EndpointCause } from './act.ts'
 
 const ENDPOINT_SLICES = 'endpointslices.discovery.k8s.io'
 
@@ -27,8 +28,18 @@ export function endpointChanges(before: KubeObject | undefined, after: KubeObjec
   }
 }
 
+/** `without` is the version of the slice in which the Pod is not ready, or is missing. `pod` is the Pod as the API server has it. */
+export function endpointCauseOf(without: KubeObject | undefined, pod: KubeObject | undefined): EndpointCause {
+  if (!pod || isDeleting(pod)) return 'deletion'
+  const endpoints = (without as EndpointSlice | undefined)?.endpoints ?? []
+  return endpoints.some(({ targetRef }) => targetRef?.uid === pod.metadata.uid) ? 'readiness' : 'selector'
+}
+
 /** The cache from which kube-proxy has written its rules. */
 export const storeSeenByProxy = (world: World): Store => sharedInformerOf(world, 'kube-proxies').seen
+
+export const slicesSeenByProxy = (world: World): Collection['objects'] =>
+  collectionOf(storeSeenByProxy(world), ENDPOINT_SLICES).objects
 
 /** The changes of all EndpointSlices from one store to another. */
 export function endpointChangesBetween(before: Store, after: Store): EndpointChanges {

@@ -1,17 +1,12 @@
-/**
- * Says what a kubelet did to a Pod, by comparing its own record of the Pod before and after a fact. Events would not do: they arrive
- * late, are rate-limited, and are lost while the node is cut off.
- */
+/** Says what a kubelet did to a Pod, and why. */
+import { isDeleting } from '../../api/object.ts'
 import type { Container } from '../../api/types.generated.ts'
 import type { PodRecord } from '../../node/kubelet/pod-record.ts'
-import { PROBE_KINDS, type ProbeKind, type ProbeWorker, probeKey, probeOf } from '../../node/kubelet/prober/worker.ts'
-import type { ContainerRecord } from '../../node/runtime/cri.ts'
+import { type ProbeKind, type ProbeWorker, probeKey, probeOf } from '../../node/kubelet/prober/worker.ts'
 import { getOwn } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
-import type { NodeAction } from './act.ts'
-
-/** The exit code of a process that got SIGKILL. */
-const KILLED = 137
+import type { FatalProbe, NodeAction } from './act.ts'
+import { type ContainerChange, containerChanges, type ProbeChange, probeChanges, stateIn } from './container-changes.ts'
 
 const DEFAULT_FAILURE_THRESHOLD = 3
 
@@ -24,55 +19,42 @@ export function failuresOf({ lastSucceeded, onHold, resultRun }: ProbeWorker, th
   return onHold ? threshold : resultRun
 }
 
-/** The engine skips a probe that would pass again, so only the first success in a row is an act. Failures count up to the threshold. */
-function probeActions(before: PodRecord, after: PodRecord, container: Container): readonly NodeAction[] {
-  return PROBE_KINDS.flatMap((probe): NodeAction | readonly [] => {
-    const earlier = before.probes[probeKey(probe, container.name)]
-    const later = after.probes[probeKey(probe, container.name)]
-    if (!earlier || !later) return []
-    if (later.lastSucceeded) return earlier.lastSucceeded ? [] : { type: 'probe-pass', probe }
-    const threshold = failureThresholdOf(container, probe)
-    const failures = failuresOf(later, threshold)
-    const isNewFailure = failures > failuresOf(earlier, threshold) && failures <= threshold
-    return isNewFailure ? { type: 'probe-fail', probe, failures, threshold } : []
-  })
+/** Failures are acts only for as long as they count towards the threshold. */
+function probeActions(before: PodRecord, after: PodRecord, change: ProbeChange): readonly NodeAction[] {
+  const { container, probe, hasPassed } = change
+  if (hasPassed) return [{ type: 'probe-pass', probe }]
+  const key = probeKey(probe, container)
+  const threshold = failureThresholdOf(after.pod.spec.containers.find(({ name }) => name === container)!, probe)
+  const failures = failuresOf(after.probes[key]!, threshold)
+  if (probe === 'readiness' && before.probes[key]!.result !== 'success')
+    return failures === 1 ? [{ type: 'find-unready' }] : []
+  return [{ type: 'probe-fail', probe, failures, threshold }]
 }
 
-const stateIn = ({ containers }: PodRecord['runtime'], id: string): ContainerRecord['state'] =>
-  containers.find((container) => container.id === id)?.state ?? 'created'
+/** The probe's worker keeps its result until it sees the next container. */
+const fatalProbeOf = ({ probes }: PodRecord, container: string): FatalProbe | undefined =>
+  (['liveness', 'startup'] as const).find((probe) => {
+    const worker = probes[probeKey(probe, container)]
+    return worker?.onHold && worker.result === 'failure'
+  })
 
-function containerActions(
-  before: PodRecord,
-  after: PodRecord,
-  { id, name, state, attempt, exitCode }: ContainerRecord,
-  now: Millis,
-): readonly NodeAction[] {
-  const actions: NodeAction[] = []
-  const earlierState = stateIn(before.runtime, id)
-  if (earlierState === 'created' && state !== 'created')
-    actions.push({ type: attempt > 0 ? 'restart' : 'start', container: name })
-
-  const stopping = before.stopping[id]
-  const stage = after.stopping[id]?.stage
-  if (stage !== stopping?.stage && stage === 'hook') actions.push({ type: 'pre-stop' })
-  if (stage !== stopping?.stage && stage === 'signalled') actions.push({ type: 'sigterm' })
-
-  const wasKilled = earlierState === 'running' && state === 'exited' && exitCode === KILLED
-  if (wasKilled && stopping && stopping.deadline <= now) actions.push({ type: 'sigkill' })
-  return actions
+function containerActions(record: PodRecord, { type, container }: ContainerChange): readonly NodeAction[] {
+  const { name, attempt } = container
+  const probe = fatalProbeOf(record, name)
+  if (type === 'exit') return []
+  if (type === 'sigterm') return [{ type, cause: isDeleting(record.pod) ? 'deletion' : probe }]
+  if (type !== 'start') return [{ type }]
+  if (attempt === 0) return [{ type, container: name }]
+  const previous = record.runtime.containers.find((one) => one.name === name && one.attempt === attempt - 1)
+  return [{ type: 'restart', container: name, cause: probe ?? previous?.reason }]
 }
 
 /** The kubelet learns of an exit at its next look at the runtime. It is no news if the kubelet has asked for it. */
 function noticedExits(before: PodRecord, after: PodRecord): readonly NodeAction[] {
   if (after.worker.phase !== 'syncing') return []
-  const wasStoppedByProbe = (name: string): boolean =>
-    PROBE_KINDS.some((probe) => {
-      const worker = after.probes[probeKey(probe, name)]
-      return worker?.onHold && worker.result === 'failure'
-    })
   return after.observed.containers
     .filter(({ id, state }) => state === 'exited' && stateIn(before.observed, id) !== 'exited')
-    .filter(({ name }) => !wasStoppedByProbe(name))
+    .filter(({ name }) => !fatalProbeOf(after, name))
     .map(({ reason }) => ({ type: 'notice-exit', reason }))
 }
 
@@ -87,8 +69,8 @@ const volumeRefreshes = (before: PodRecord, after: PodRecord): readonly NodeActi
 
 export const kubeletActions = (before: PodRecord, after: PodRecord, now: Millis): readonly NodeAction[] => [
   ...noticedExits(before, after),
-  ...after.pod.spec.containers.flatMap((container) => probeActions(before, after, container)),
-  ...after.runtime.containers.flatMap((container) => containerActions(before, after, container, now)),
+  ...probeChanges(before, after).flatMap((change) => probeActions(before, after, change)),
+  ...containerChanges(before, after, now).flatMap((change) => containerActions(after, change)),
   ...failedStarts(before, after),
   ...volumeRefreshes(before, after),
 ]

@@ -14,7 +14,7 @@ import { failuresOf, failureThresholdOf } from './kubelet-actions.ts'
 
 type PodWait = Pick<Wait, 'reason' | 'since' | 'until'>
 
-const stoppingWaits = ({ stopping }: PodRecord): readonly PodWait[] =>
+export const stoppingWaits = ({ stopping }: PodRecord): readonly PodWait[] =>
   Object.values(stopping)
     .filter(({ stage }) => stage !== 'waiting')
     .map(({ stage, since, deadline }) => ({
@@ -30,7 +30,8 @@ function probeWaits({ probes, runtime }: PodRecord, container: Container): reado
     const worker = probes[probeKey(probe, container.name)]
     if (!worker || worker.dueAt === null || worker.onHold) return []
     const threshold = failureThresholdOf(container, probe)
-    const failures = failuresOf(worker, threshold)
+    // Once a container is not ready, further failures change nothing.
+    const failures = probe === 'readiness' && worker.result === 'failure' ? 0 : failuresOf(worker, threshold)
     if (failures === 0 && worker.result === 'success') return []
     const since = worker.dueAt - periodOf(probeOf(container, probe)!)
     return { reason: { type: 'probe', probe, failures, threshold }, since, until: worker.dueAt }

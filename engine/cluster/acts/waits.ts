@@ -1,17 +1,19 @@
 /** Lists what the parts of Kubernetes are waiting for. Each wait is read from the state on which its actor will act. */
 import { isDeleting, keyFor } from '../../api/object.ts'
-import type { HorizontalPodAutoscaler } from '../../api/types.generated.ts'
+import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
 import { NODE_MONITOR_GRACE_PERIOD } from '../../controllers/nodelifecycle/controller.ts'
 import type { ScalingHistory } from '../../controllers/podautoscaler/behavior.ts'
 import { scaleDownWindowOf } from '../../controllers/podautoscaler/stabilization-window.ts'
 import type { TimedEviction } from '../../controllers/tainteviction/evict.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { LEASE_NAMESPACE, LEASES, type Node, type NodeLease, readyConditionOf } from '../../kinds/core/node/node.ts'
+import { LEASE_RENEW_INTERVAL, leaseRenewTime } from '../../node/heartbeat.ts'
 import { getSorted, hasSorted, sortedEntries } from '../../std/sorted.ts'
 import { instantOf } from '../../std/time.ts'
 import { PROXY_MIN_SYNC_PERIOD } from '../latency.ts'
 import { sharedInformerOf, storeOf, type World } from '../world.ts'
-import { controllerNamed, KUBE_PROXY, subjectOf, type Wait } from './act.ts'
+import { controllerNamed, KUBE_PROXY, kubeletOn, NO_DEADLINE, SCHEDULER, subjectOf, type Wait } from './act.ts'
+import { isUnschedulable, obstacleOf } from './causes.ts'
 import { endpointChangesBetween, storeSeenByProxy } from './endpoints.ts'
 import { kubeletWaits } from './kubelet-waits.ts'
 
@@ -77,6 +79,32 @@ function proxyWaits(world: World): readonly Wait[] {
   }))
 }
 
+function schedulerWaits(world: World): readonly Wait[] {
+  return (listObjects(storeOf(world), 'pods') as readonly Pod[])
+    .filter((pod) => !pod.spec.nodeName && !isDeleting(pod) && isUnschedulable(pod))
+    .map((pod) => ({
+      actor: SCHEDULER,
+      reason: { type: 'node', obstacle: obstacleOf(pod) },
+      subject: subjectOf(pod),
+      since: instantOf(pod.metadata.creationTimestamp ?? '') ?? world.now,
+      until: NO_DEADLINE,
+    }))
+}
+
+/** The next heartbeat of each kubelet that runs. There always is one, so `waitsOf` leaves them out. */
+export const heartbeatsDue = (world: World): readonly Wait[] =>
+  sortedEntries(world.machines).flatMap(([node, machine]) => {
+    const since = leaseRenewTime(machine, world.now)
+    if (since === undefined || !machine.kubelet.running) return []
+    return {
+      actor: kubeletOn(node),
+      reason: { type: 'next-heartbeat' },
+      subject: { kind: 'Node', key: node },
+      since,
+      until: since + LEASE_RENEW_INTERVAL,
+    }
+  })
+
 /** The wait that ends first comes first. An actor that is stopped, or whose node has no power, waits for nothing. */
 export const waitsOf = (world: World): readonly Wait[] =>
   [
@@ -85,6 +113,7 @@ export const waitsOf = (world: World): readonly Wait[] =>
     ...stabilizationWaits(world),
     ...proxyWaits(world),
     ...kubeletWaits(world),
+    ...schedulerWaits(world),
   ]
     .filter(({ actor, until }) => until > world.now && !hasSorted(world.faults.down, actor.name))
     .sort((a, b) => a.until - b.until)

@@ -1,12 +1,14 @@
 /** Says what a write to the API server means. Routine writes, such as Events, Leases and most statuses, mean nothing. */
 import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
+import { SELECTED_NODE_ANNOTATION } from '../../api/well-known-names.ts'
 import { getObject, type LoggedChange, listObjects, type Store } from '../../etcd/store.ts'
 import { isNodeReady, type Node, readyConditionOf } from '../../kinds/core/node/node.ts'
 import { conditionOf, isPodActive, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { type Act, type Actor, type PodCount, subjectOf, type Write } from './act.ts'
-import { endpointChanges } from './endpoints.ts'
+import { evictionCauseOf, isUnschedulable, obstacleOf, scaleCauseOf } from './causes.ts'
+import { endpointCauseOf, endpointChanges } from './endpoints.ts'
 
 type WriteAct = Pick<Act, 'action' | 'subject'>
 
@@ -25,8 +27,6 @@ function podCountFor(store: Store, object: KubeObject): PodCount | undefined {
   return { found, wanted: replicaSet.spec?.replicas ?? 1 }
 }
 
-const isUnschedulable = (pod: Pod): boolean => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable'
-
 const isDisruptionTarget = (object: KubeObject): boolean =>
   object.kind === 'Pod' && conditionOf(object as Pod, 'DisruptionTarget')?.status === 'True'
 
@@ -37,8 +37,10 @@ function readinessWrite(wasReady: boolean, isReady: boolean): Write | undefined 
 
 function podWrite(before: Pod, after: Pod): Write | undefined {
   if (!before.spec.nodeName && after.spec.nodeName) return { type: 'bind', node: after.spec.nodeName }
-  if (!isUnschedulable(before) && isUnschedulable(after)) return { type: 'find-no-node' }
-  return isDeleting(after) ? undefined : readinessWrite(isPodReady(before), isPodReady(after))
+  if (!isUnschedulable(before) && isUnschedulable(after)) return { type: 'find-no-node', obstacle: obstacleOf(after) }
+  const write = isDeleting(after) ? undefined : readinessWrite(isPodReady(before), isPodReady(after))
+  const hasProbe = after.spec.containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe)
+  return write?.type === 'mark-ready' && !hasProbe ? { ...write, isUnprobed: true } : write
 }
 
 function nodeWrite(before: Node, after: Node): Write | undefined {
@@ -47,6 +49,8 @@ function nodeWrite(before: Node, after: Node): Write | undefined {
 }
 
 function claimWrite(before: PersistentVolumeClaim, after: PersistentVolumeClaim): Write | undefined {
+  const node = after.metadata.annotations?.[SELECTED_NODE_ANNOTATION]
+  if (node && !before.metadata.annotations?.[SELECTED_NODE_ANNOTATION]) return { type: 'select-node', node }
   const becameBound = before.status?.phase !== 'Bound' && after.status?.phase === 'Bound'
   return becameBound ? { type: 'bind-volume', volume: after.spec.volumeName ?? '' } : undefined
 }
@@ -73,7 +77,17 @@ function scaleWrite(before: KubeObject, after: KubeObject): Write | undefined {
   return typeof from === 'number' && typeof to === 'number' && from !== to ? { type: 'scale', from, to } : undefined
 }
 
-function writeOfKind(before: KubeObject, after: KubeObject): Write | undefined {
+const failsToCreate = ({ status }: ReplicaSet): boolean =>
+  (status?.conditions ?? []).some(({ type, reason }) => type === 'ReplicaFailure' && reason === 'FailedCreate')
+
+function replicaSetWrite(before: ReplicaSet, after: ReplicaSet, actor: Actor, store: Store): Write | undefined {
+  if (!failsToCreate(before) && failsToCreate(after)) return { type: 'fail-to-create' }
+  const write = scaleWrite(before, after)
+  if (write?.type !== 'scale' || actor.name !== 'deployment-controller') return write
+  return { ...write, cause: scaleCauseOf(store, after, write.to > write.from) }
+}
+
+function writeOfKind(before: KubeObject, after: KubeObject, actor: Actor, store: Store): Write | undefined {
   switch (after.kind) {
     case 'Pod':
       return podWrite(before as Pod, after as Pod)
@@ -81,6 +95,8 @@ function writeOfKind(before: KubeObject, after: KubeObject): Write | undefined {
       return nodeWrite(before as Node, after as Node)
     case 'PersistentVolumeClaim':
       return claimWrite(before as PersistentVolumeClaim, after as PersistentVolumeClaim)
+    case 'ReplicaSet':
+      return replicaSetWrite(before as ReplicaSet, after as ReplicaSet, actor, store)
     default:
       return scaleWrite(before, after)
   }
@@ -91,13 +107,17 @@ const specOf = (object: KubeObject): unknown => (object as { readonly spec?: unk
 function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): Write | undefined {
   const countFor = (object: KubeObject): PodCount | undefined =>
     actor.name === 'replicaset-controller' ? podCountFor(store, object) : undefined
+  if (!before && actor.name === 'deployment-controller') return { type: 'add-version' }
   if (!before) return { type: 'create', count: countFor(after!) }
+  if (!after && before.kind === 'Node' && actor.name === 'cloud-controller-manager') return { type: 'delete-node' }
   const reclaim = reclaimWrite(before, after, actor)
   if (reclaim) return reclaim
   if (isDeleting(before) && !after) return { type: 'remove' }
   if (!after || (isDeleting(after) && !isDeleting(before)))
-    return isDisruptionTarget(before) ? { type: 'evict' } : { type: 'delete', count: countFor(before) }
-  const known = writeOfKind(before, after) ?? ownerWrite(before, after)
+    return isDisruptionTarget(before)
+      ? { type: 'evict', cause: evictionCauseOf(before as Pod) }
+      : { type: 'delete', count: countFor(before) }
+  const known = writeOfKind(before, after, actor, store) ?? ownerWrite(before, after)
   if (known) return known
   // A user also changes labels and data. Of a controller's other writes, only those of a spec are news, and a node's taints only
   // repeat its conditions.
@@ -106,11 +126,19 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
 }
 
 /** The acts are about the Pods, because a slice is only the list that they are on. */
-function endpointActs({ before, after }: LoggedChange): readonly WriteAct[] {
+function endpointActs({ before, after }: LoggedChange, store: Store): readonly WriteAct[] {
   const { added, removed } = endpointChanges(before, after)
+  const actOn = (
+    key: string,
+    type: 'list-endpoint' | 'unlist-endpoint',
+    without: KubeObject | undefined,
+  ): WriteAct => ({
+    action: { type, cause: endpointCauseOf(without, getObject(store, 'pods', key)) },
+    subject: { kind: 'Pod', key },
+  })
   return [
-    ...removed.map((key): WriteAct => ({ action: { type: 'unlist-endpoint' }, subject: { kind: 'Pod', key } })),
-    ...added.map((key): WriteAct => ({ action: { type: 'list-endpoint' }, subject: { kind: 'Pod', key } })),
+    ...removed.map((key) => actOn(key, 'unlist-endpoint', after)),
+    ...added.map((key) => actOn(key, 'list-endpoint', before)),
   ]
 }
 
@@ -118,7 +146,7 @@ function endpointActs({ before, after }: LoggedChange): readonly WriteAct[] {
 export function actsOfWrite(change: LoggedChange, actor: Actor, store: Store): readonly WriteAct[] {
   const object = (change.after ?? change.before)!
   if (BOOKKEEPING.test(change.resource)) return []
-  if (object.kind === 'EndpointSlice' && actor.role === 'controller') return endpointActs(change)
+  if (object.kind === 'EndpointSlice' && actor.role === 'controller') return endpointActs(change, store)
   const action = writeOf(change, actor, store)
   return action ? [{ action, subject: subjectOf(object) }] : []
 }

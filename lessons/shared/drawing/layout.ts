@@ -5,6 +5,7 @@ import { type Band, bottomOf, middleOf, type Place, type Placement, type Route, 
 import {
   AREA_TOP,
   actorHeight,
+  CIRCLE,
   cellsOf,
   clamp,
   GAP,
@@ -28,6 +29,8 @@ const LINK_LENGTH = 36
 const MAX_LABEL_WIDTH = 110
 /** Room for the heading of the records, or of what really runs. */
 const HEADING = 22
+const ACTOR_NAME_SIZE = 13
+const NARROWEST_COLUMN = 60
 
 const mean = (numbers: readonly number[]): number => sum(numbers) / numbers.length
 
@@ -39,9 +42,18 @@ function gapIn(row: readonly Item[], links: readonly Link[]): number {
   return Math.max(GAP, ...within.map(({ label }) => clamp(textWidth(label) + 2 * GAP, LINK_LENGTH, MAX_LABEL_WIDTH)))
 }
 
+const isActor = (item: Item): boolean => !isArea(item) && item.actor !== undefined
+
+/** An actor keeps its whole name beside its circle, and moves below an area whose boxes it would squeeze. */
+function roomFor(item: Item, row: readonly Item[]): number {
+  if (isActor(item)) return Math.max(leastWidth(item), CIRCLE + GAP + textWidth(item.name, ACTOR_NAME_SIZE))
+  const columns = isArea(item) && row.some(isActor) ? (item.grid?.columns ?? 0) : 0
+  return Math.max(leastWidth(item), columns * NARROWEST_COLUMN)
+}
+
 /** Divides a row that is too long into parts of about the same length. */
 function wrapped(row: readonly Item[], width: number, gap: number): readonly (readonly Item[])[] {
-  const fitting = Math.max(1, Math.floor((width + gap) / (Math.max(0, ...row.map(leastWidth)) + gap)))
+  const fitting = Math.max(1, Math.floor((width + gap) / (Math.max(0, ...row.map((item) => roomFor(item, row))) + gap)))
   const count = Math.ceil(row.length / fitting)
   const length = Math.ceil(row.length / count)
   return Array.from({ length: count }, (_, index) => row.slice(index * length, (index + 1) * length))

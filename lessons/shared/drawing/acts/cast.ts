@@ -31,7 +31,7 @@ const MEMBERS = {
   'deployment-controller': {
     icon: ICONS.loop,
     programs: ['deployment-controller'],
-    resources: ['deployments'],
+    resources: ['deployments', 'replicasets'],
     texts: {
       en: ['Deployment controller', 'sizes the ReplicaSets'],
       'zh-cn': ['Deployment 控制器', '调整各 ReplicaSet 的大小'],
@@ -130,6 +130,22 @@ const MEMBERS = {
       'zh-cn': ['垃圾收集器', '查找失去属主的对象'],
     },
   },
+  'pod-garbage-collector': {
+    icon: ICONS.loop,
+    programs: ['pod-garbage-collector'],
+    texts: {
+      en: ['Pod garbage collector', 'looks for Pods of deleted nodes'],
+      'zh-cn': ['Pod 垃圾收集器', '查找已删除节点上的 Pod'],
+    },
+  },
+  'cloud-controller-manager': {
+    icon: ICONS.loop,
+    programs: ['cloud-controller-manager'],
+    texts: {
+      en: ['Cloud controller manager', 'asks the cloud about silent nodes'],
+      'zh-cn': ['云控制器管理器', '向云平台查询失联的节点'],
+    },
+  },
   scheduler: {
     icon: ICONS.pin,
     programs: ['kube-scheduler'],
@@ -164,4 +180,4 @@ export function castNameOf({ role, name }: Actor): CastName | undefined {
 
 /** A kubelet reports each change to the API server. A drawing leaves that out, unless it is about those reports. */
 export const isRoutine = ({ role }: Actor, type: ActivityType): boolean =>
-  role === 'kubelet' && ['mark-ready', 'mark-not-ready', 'remove'].includes(type)
+  role === 'kubelet' && ['mark-ready', 'mark-not-ready', 'remove', 'next-heartbeat'].includes(type)

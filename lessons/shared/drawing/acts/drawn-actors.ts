@@ -1,5 +1,6 @@
 /** Translates the recent steps and the waits of a cluster to the actors of a drawing, and to their arrows. */
-import type { Act, Actor, Subject, Wait } from '#engine/cluster/acts/act.ts'
+import { type Act, type Actor, NO_DEADLINE, type Subject, type Wait } from '#engine/cluster/acts/act.ts'
+import { jsonEquals } from '#engine/std/json-value.ts'
 import { distinctBy } from '#engine/std/lists.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { ActorLook, Box, Link } from '../model.ts'
@@ -17,7 +18,7 @@ export interface Activity {
   readonly isActing: boolean
   /** The one that ends first comes first. */
   readonly waits: readonly Wait[]
-  /** The programs that are stopped, and the nodes that have no power. */
+  /** The programs that are stopped, and the nodes whose kubelet does not run. */
   readonly stopped: readonly string[]
 }
 
@@ -61,16 +62,16 @@ const SAME_END: Millis = 1000
 function waitSpeech(context: ActorContext, shown: ShownActor): Speech | undefined {
   const { waits, now } = context.activity
   const own = waits.filter(({ actor }) => plays(shown, actor))
-  const [first] = own
+  // A readiness probe runs often, and would hide a wait that ends in a restart.
+  const first = own.find(({ reason }) => reason.type !== 'probe' || reason.probe !== 'readiness') ?? own[0]
   if (!first) return undefined
-  const together = own.filter(
-    ({ reason, until }) => reason.type === first.reason.type && until - first.until < SAME_END,
-  )
+  const together = own.filter(({ reason, until }) => jsonEquals(reason, first.reason) && until - first.until < SAME_END)
   return {
     state: 'waiting',
     text: waitText(context, together, now),
-    subjects: together.map(({ subject }) => subject),
-    timeLeft: (first.until - now) / (first.until - first.since),
+    // A heartbeat is always due, so its line would never go away.
+    subjects: first.reason.type === 'next-heartbeat' ? [] : together.map(({ subject }) => subject),
+    timeLeft: first.until === NO_DEADLINE ? undefined : (first.until - now) / (first.until - first.since),
   }
 }
 

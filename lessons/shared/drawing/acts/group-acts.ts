@@ -12,7 +12,7 @@ interface Group {
 export const IMMEDIATE: Millis = 100
 
 /** One message can cover acts of these types although their details differ, such as the nodes of two Pods. */
-const COLLECTIVE_TYPES: readonly Action['type'][] = ['create', 'delete', 'bind', 'start', 'restart']
+const COLLECTIVE_TYPES: readonly Action['type'][] = ['create', 'delete', 'bind', 'start']
 
 const areAlike = (a: Action, b: Action): boolean =>
   a.type === b.type && (COLLECTIVE_TYPES.includes(a.type) || jsonEquals(a, b))

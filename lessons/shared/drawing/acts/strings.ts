@@ -2,8 +2,9 @@
  * The messages of actors, in English and Chinese. Each continues the actor's name, as in "Scheduler chooses node-1 for web D". `what`
  * names the objects of the act. `sizes.ts` has room for about 50 letters.
  */
-import type { Action, PodCount, WaitReason } from '#engine/cluster/acts/act.ts'
+import type { Action, WaitReason } from '#engine/cluster/acts/act.ts'
 import type { DrawingLanguage } from '../descriptions.ts'
+import { EN_REASONS, ZH_CN_REASONS } from './reasons.ts'
 
 type Narrowed<Union, Type> = Union extends { readonly type: infer Own } ? (Type extends Own ? Union : never) : never
 
@@ -13,10 +14,11 @@ type WaitTexts = {
   readonly [Type in WaitReason['type']]: (what: string, left: string, reason: Narrowed<WaitReason, Type>) => string
 }
 
-const COUNTED = {
-  en: (count: PodCount | undefined): string => (count ? `had ${count.found}, wants ${count.wanted}: ` : ''),
-  'zh-cn': (count: PodCount | undefined): string => (count ? `原有 ${count.found} 个，应有 ${count.wanted} 个：` : ''),
-}
+/** Puts the reason before an action, if it is known. */
+const enReason = (reason: string | undefined): string => (reason ? `${reason}: ` : '')
+const zhReason = (reason: string | undefined): string => (reason ? `${reason}：` : '')
+
+const isPullFailure = (reason: string): boolean => reason === 'ErrImagePull'
 
 /** By the reason of an exit. Any other reason is a crash. */
 const EXITS: Readonly<Record<string, Readonly<Record<DrawingLanguage, string>>>> = {
@@ -32,42 +34,58 @@ const PROBES = {
 
 const EN = {
   acts: {
-    create: (what, { count }) => `${COUNTED.en(count)}creates ${what}`,
-    delete: (what, { count }) => `${COUNTED.en(count)}deletes ${what}`,
-    evict: (what) => `evicts (deletes) ${what}`,
+    create: (what, { count }) => `${enReason(count && EN_REASONS.count(count))}creates ${what}`,
+    delete: (what, { count }) => `${enReason(count && EN_REASONS.count(count))}deletes ${what}`,
+    'add-version': (what) => `new template: adds a ReplicaSet, ${what}`,
+    'fail-to-create': () => 'asks for a Pod, but the API server refuses it',
+    evict: (what, { cause }) => `${enReason(cause && EN_REASONS.evictions[cause])}evicts (deletes) ${what}`,
+    'delete-node': (what) => `the instance is gone: deletes ${what}`,
     remove: (what) => `removes the record of ${what}`,
     update: (what) => `changes ${what}`,
-    scale: (what, { from, to }) => `scales ${what} from ${from} to ${to}`,
-    adopt: (what) => `adopts ${what}`,
-    release: (what) => `stops owning ${what}`,
+    scale: (what, { from, to, cause }) =>
+      cause
+        ? `${EN_REASONS.scale(cause)}: ${to > from ? 'grows' : 'shrinks'} ${what} to ${to}`
+        : `scales ${what} from ${from} to ${to}`,
+    adopt: (what) => `${what} matches the selector: adopts it`,
+    release: (what) => `no longer counts ${what} as its own`,
     bind: (what, { node }) => `chooses ${node} for ${what}`,
-    'find-no-node': (what) => `finds no node that fits ${what}`,
+    'find-no-node': (what, { obstacle }) =>
+      `${enReason(obstacle && EN_REASONS.obstacles[obstacle])}no node fits ${what}`,
+    'select-node': (what, { node }) => `chooses ${node} first, and notes it on ${what}`,
     'bind-volume': (what, { volume }) => `binds ${what} to ${volume}`,
     'release-volume': (what) => `its claim is gone: marks ${what} Released`,
     'delete-volume': (what) => `policy is Delete: deletes ${what} and its disk`,
     'unprotect-claim': (what) => `no Pod uses ${what} any more: lets it go`,
-    'mark-ready': (what) => `marks ${what} as ready`,
+    'mark-ready': (what, { isUnprobed }) => `${isUnprobed ? 'runs, and has no probe: ' : ''}marks ${what} as ready`,
     'mark-not-ready': (what) => `marks ${what} as not ready`,
     'mark-silent': (what) => `heard nothing from ${what}: marks it not ready`,
-    'list-endpoint': (what) => `adds ${what} to the Service's list`,
-    'unlist-endpoint': (what) => `takes ${what} off the Service's list`,
+    'list-endpoint': (what, { cause }) =>
+      `${cause === 'selector' ? 'labels match' : 'now ready'}: adds ${what} to the list`,
+    'unlist-endpoint': (what, { cause }) =>
+      cause === 'readiness'
+        ? `${what} is not ready: notes that in the list`
+        : `${enReason(cause && EN_REASONS.unlistings[cause])}takes ${what} off the list`,
     receive: (what) => `learns that ${what} should run here`,
     start: (what) => `starts ${what}`,
-    restart: (what) => `restarts ${what}`,
-    'fail-to-start': (what) => `cannot start ${what}`,
+    restart: (what, { cause }) => `${enReason(cause && EN_REASONS.stops[cause])}restarts ${what}`,
+    'fail-to-start': (what, { reason }) =>
+      isPullFailure(reason) ? `cannot pull the image of ${what}` : `cannot start ${what}`,
+    'find-unready': (what) => `probes ${what}: it is not ready yet`,
     'notice-exit': (what, { reason }) => `sees that ${what} ${EXITS[reason]?.en ?? 'has crashed'}`,
     'probe-pass': (what, { probe }) => `probes ${what}: ${PROBES[probe].en} passes`,
     'probe-fail': (what, { probe, failures, threshold }) =>
       `probes ${what}: ${PROBES[probe].en} fails, ${failures} of ${threshold}`,
     'pre-stop': (what) => `runs the preStop hook of ${what}`,
-    sigterm: (what) => `tells ${what} to stop (SIGTERM)`,
-    sigkill: (what) => `kills ${what} (SIGKILL)`,
+    sigterm: (what, { cause }) => `${enReason(cause && EN_REASONS.stops[cause])}tells ${what} to stop (SIGTERM)`,
+    sigkill: (what) => `time is up: kills ${what} (SIGKILL)`,
+    route: (what) => `reads the list: now sends requests to ${what}`,
+    unroute: (what) => `reads the list: stops sending to ${what}`,
     'refresh-volume': (what) => `syncs ${what}: rewrites the files in its volume`,
-    route: (what) => `now sends requests to ${what}`,
-    unroute: (what) => `stops sending requests to ${what}`,
   } satisfies ActTexts as ActTexts,
   waits: {
     heartbeat: (what, left) => `hears nothing from ${what}, gives up in ${left}`,
+    'next-heartbeat': (_what, left) => `sends its next heartbeat in ${left}`,
+    node: (what, _left, { obstacle }) => `${enReason(obstacle && EN_REASONS.obstacles[obstacle])}no node fits ${what}`,
     toleration: (what, left) => `waits for the node, evicts ${what} in ${left}`,
     probe: (what, left, { probe, failures, threshold }) =>
       failures > 0 && failures < threshold
@@ -81,7 +99,7 @@ const EN = {
     'mount-retry': (what, left) => `cannot mount a volume of ${what}, retries in ${left}`,
     'config-retry': (what, left) => `cannot set the variables of ${what}, retries in ${left}`,
     stabilization: (_what, left) => `wants fewer Pods, but waits for ${left}`,
-    'proxy-sync': (what, left) => `learns about ${what} only in ${left}`,
+    'proxy-sync': (what, left) => `is behind: learns about ${what} in ${left}`,
   } satisfies WaitTexts as WaitTexts,
   /** In place of a node's name, if the Pods of one step go to several. */
   nodes: 'nodes',
@@ -98,42 +116,57 @@ const EN = {
 
 const ZH_CN: typeof EN = {
   acts: {
-    create: (what, { count }) => `${COUNTED['zh-cn'](count)}创建 ${what}`,
-    delete: (what, { count }) => `${COUNTED['zh-cn'](count)}删除 ${what}`,
-    evict: (what) => `驱逐（删除）${what}`,
+    create: (what, { count }) => `${zhReason(count && ZH_CN_REASONS.count(count))}创建 ${what}`,
+    delete: (what, { count }) => `${zhReason(count && ZH_CN_REASONS.count(count))}删除 ${what}`,
+    'add-version': (what) => `模板变了：新建 ReplicaSet（${what}）`,
+    'fail-to-create': () => '请求创建 Pod，却被 API 服务器拒绝',
+    evict: (what, { cause }) => `${zhReason(cause && ZH_CN_REASONS.evictions[cause])}驱逐（删除）${what}`,
+    'delete-node': (what) => `实例已不存在：删除 ${what}`,
     remove: (what) => `移除 ${what} 的记录`,
     update: (what) => `修改 ${what}`,
-    scale: (what, { from, to }) => `把 ${what} 从 ${from} 调到 ${to}`,
-    adopt: (what) => `接管 ${what}`,
-    release: (what) => `不再管理 ${what}`,
+    scale: (what, { from, to, cause }) =>
+      cause
+        ? `${ZH_CN_REASONS.scale(cause)}：把 ${what} ${to > from ? '增' : '减'}到 ${to}`
+        : `把 ${what} 从 ${from} 调到 ${to}`,
+    adopt: (what) => `${what} 符合选择算符：接管它`,
+    release: (what) => `不再把 ${what} 算作自己的`,
     bind: (what, { node }) => `为 ${what} 选择 ${node}`,
-    'find-no-node': (what) => `找不到适合 ${what} 的节点`,
+    'find-no-node': (what, { obstacle }) =>
+      `${zhReason(obstacle && ZH_CN_REASONS.obstacles[obstacle])}没有节点适合 ${what}`,
+    'select-node': (what, { node }) => `先选定 ${node}，并记在 ${what} 上`,
     'bind-volume': (what, { volume }) => `把 ${what} 绑定到 ${volume}`,
     'release-volume': (what) => `PVC 已消失：把 ${what} 标记为 Released`,
     'delete-volume': (what) => `策略为 Delete：删除 ${what} 及其磁盘`,
     'unprotect-claim': (what) => `已没有 Pod 使用 ${what}：允许删除`,
-    'mark-ready': (what) => `把 ${what} 标记为就绪`,
+    'mark-ready': (what, { isUnprobed }) => `${isUnprobed ? '已运行且没有探针：' : ''}把 ${what} 标记为就绪`,
     'mark-not-ready': (what) => `把 ${what} 标记为未就绪`,
     'mark-silent': (what) => `一直没有 ${what} 的心跳：标记为未就绪`,
-    'list-endpoint': (what) => `把 ${what} 加入 Service 的列表`,
-    'unlist-endpoint': (what) => `把 ${what} 移出 Service 的列表`,
+    'list-endpoint': (what, { cause }) => `${cause === 'selector' ? '标签匹配' : '已就绪'}：把 ${what} 加入列表`,
+    'unlist-endpoint': (what, { cause }) =>
+      cause === 'readiness'
+        ? `${what} 未就绪：在列表中注明`
+        : `${zhReason(cause && ZH_CN_REASONS.unlistings[cause])}把 ${what} 移出列表`,
     receive: (what) => `得知 ${what} 应在这里运行`,
     start: (what) => `启动 ${what}`,
-    restart: (what) => `重启 ${what}`,
-    'fail-to-start': (what) => `无法启动 ${what}`,
+    restart: (what, { cause }) => `${zhReason(cause && ZH_CN_REASONS.stops[cause])}重启 ${what}`,
+    'fail-to-start': (what, { reason }) => (isPullFailure(reason) ? `拉取不到 ${what} 的镜像` : `无法启动 ${what}`),
+    'find-unready': (what) => `探测 ${what}：尚未就绪`,
     'notice-exit': (what, { reason }) => `发现 ${what} ${EXITS[reason]?.['zh-cn'] ?? '已崩溃'}`,
     'probe-pass': (what, { probe }) => `${what} 通过了${PROBES[probe]['zh-cn']}探测`,
     'probe-fail': (what, { probe, failures, threshold }) =>
       `${what} 的${PROBES[probe]['zh-cn']}探测失败（${failures}/${threshold}）`,
     'pre-stop': (what) => `运行 ${what} 的 preStop 回调`,
-    sigterm: (what) => `通知 ${what} 停止（SIGTERM）`,
-    sigkill: (what) => `强行终止 ${what}（SIGKILL）`,
+    sigterm: (what, { cause }) => `${zhReason(cause && ZH_CN_REASONS.stops[cause])}通知 ${what} 停止（SIGTERM）`,
+    sigkill: (what) => `时间已到：强行终止 ${what}（SIGKILL）`,
+    route: (what) => `读到新列表：开始把请求发给 ${what}`,
+    unroute: (what) => `读到新列表：不再把请求发给 ${what}`,
     'refresh-volume': (what) => `同步 ${what}：重写卷中的文件`,
-    route: (what) => `开始把请求发给 ${what}`,
-    unroute: (what) => `不再把请求发给 ${what}`,
   },
   waits: {
     heartbeat: (what, left) => `收不到 ${what} 的心跳，${left}后判定失联`,
+    'next-heartbeat': (_what, left) => `${left}后发送下一次心跳`,
+    node: (what, _left, { obstacle }) =>
+      `${zhReason(obstacle && ZH_CN_REASONS.obstacles[obstacle])}没有节点适合 ${what}`,
     toleration: (what, left) => `等待节点恢复，${left}后驱逐 ${what}`,
     probe: (what, left, { probe, failures, threshold }) =>
       failures > 0 && failures < threshold
@@ -147,7 +180,7 @@ const ZH_CN: typeof EN = {
     'mount-retry': (what, left) => `无法挂载 ${what} 的卷，${left}后重试`,
     'config-retry': (what, left) => `无法设置 ${what} 的环境变量，${left}后重试`,
     stabilization: (_what, left) => `想减少 Pod，但还要等 ${left}`,
-    'proxy-sync': (what, left) => `${left}后才得知 ${what} 的变化`,
+    'proxy-sync': (what, left) => `规则滞后，${left}后才得知 ${what} 的变化`,
   },
   nodes: '节点',
   pair: (first, second) => `${first} 和 ${second}`,

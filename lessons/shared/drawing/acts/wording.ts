@@ -23,10 +23,16 @@ function subjectsText({ language, nameOf }: Wording, subjects: readonly Subject[
   return isShortPair ? pair(names[0]!, names[1]!) : many(names.length, subjects[0]!.kind)
 }
 
-/** The first action stands for all, except that Pods may go to different nodes. */
+/** A ReplicaSet names each of its Pods after itself. */
+const GENERATED_SUFFIX = /-\w+$/
+
+/** The first action stands for all, except that Pods may go to different nodes, and that a count is true of only one owner. */
 function commonAction({ language }: Wording, acts: readonly Act[]): Action {
+  const { action } = acts[0]!
+  const owners = unique(acts.map(({ subject }) => subject.key.replace(GENERATED_SUFFIX, '')))
+  if ((action.type === 'create' || action.type === 'delete') && owners.length > 1) return { type: action.type }
   const nodes = unique(acts.flatMap(({ action }) => (action.type === 'bind' ? action.node : [])))
-  return nodes.length > 1 ? { type: 'bind', node: ACT_STRINGS[language].nodes } : acts[0]!.action
+  return nodes.length > 1 ? { type: 'bind', node: ACT_STRINGS[language].nodes } : action
 }
 
 /** The acts are those of one actor in one step. */

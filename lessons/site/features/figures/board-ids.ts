@@ -15,5 +15,8 @@ export const RECORDS_AREA = 'the records of Pods'
 /** The Pods that have no node are in the area of the node without a name. */
 export const nodeAreaId = (node: string): string => `node ${node}`
 
+/** With `show.pending`, the area of the Pods that wait for a node. */
+export const PENDING_AREA = 'no node'
+
 /** For an entry of `show.groups`. */
 export const groupAreaId = (index: number): string => `group ${index}`

@@ -1,6 +1,7 @@
 /** Plays a figure's claims: each moves the controls as a reader would, and checks what the text says will happen. */
 import { isWaiting, unmetConditions } from './file/conditions.ts'
 import { type Button, type Claim, type Conditions, type Figure, optionIndex } from './file/figure.ts'
+import { firstUnsaid, messagesIn } from './messages.ts'
 import type { Command, Frame } from './protocol.ts'
 import { applyCommand, startFigure } from './run/commands.ts'
 import { frameOf } from './run/frame.ts'
@@ -37,12 +38,19 @@ function differences(run: FigureRun, conditions: Conditions): readonly string[] 
   )
 }
 
+function unsaid(messages: readonly string[], patterns: readonly string[]): readonly string[] {
+  const pattern = firstUnsaid(messages, patterns)
+  return pattern === undefined ? [] : [`no actor says "${pattern}" in its turn. They say: ${messages.join(' | ')}`]
+}
+
 /** The reader waits for `idleTicks` before the first step. */
 export function playClaim(figure: Figure, { steps }: Claim, idleTicks = 0): PlayedClaim {
   let run = startFigure(figure)
   const frames = [frameOf(run)]
   const problems: string[] = []
+  let inputFrame = 0
   const apply = (command: Command): void => {
+    if (command.type !== 'tick') inputFrame = frames.length
     run = applyCommand(run, command)
     const frame = frameOf(run)
     frames.push(...(frame.moments ?? []), frame)
@@ -58,6 +66,7 @@ export function playClaim(figure: Figure, { steps }: Claim, idleTicks = 0): Play
     else if ('wait' in step) tickUntil(() => run.history.world.now >= now + step.wait, `${step.wait} ms pass`)
     else if ('until' in step) tickUntil(() => differences(run, step.until).length === 0, JSON.stringify(step.until))
     else if ('expect' in step) problems.push(...differences(run, step.expect))
+    else if ('acts' in step) problems.push(...unsaid(messagesIn(figure, frames.slice(inputFrame)), step.acts))
     else if ('press' in step) {
       const button = buttonNamed(figure, step.press)
       if (button.waitFor) tickUntil(() => !isWaiting(button, measuresOf(run)), `the button ${step.press} enabled`)

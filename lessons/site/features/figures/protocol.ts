@@ -138,8 +138,14 @@ export interface FrameRecord {
   readonly name: string
   /** For a workload: how many Pods it should have, how many it has that are neither finished nor terminating, and how many are ready. */
   readonly count?: PodCount & { readonly ready: number }
-  /** For a ReplicaSet: the image of its Pods. */
+  /** For a workload: the image in its template. */
   readonly version?: string
+  /** For a workload: the names of the Pods that it counts. */
+  readonly pods?: readonly string[]
+  /** For a ReplicaSet: the name of its Deployment. */
+  readonly owner?: string | undefined
+  /** For an EndpointSlice: the port of its endpoints. */
+  readonly port?: number | undefined
   /** For an EndpointSlice: the names of its ready Pods. */
   readonly readyPods?: readonly string[]
   /** The index of its Pods' colour. */

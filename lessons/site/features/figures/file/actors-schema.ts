@@ -21,6 +21,8 @@ const actor = z.strictObject({
   acts: z.array(z.enum(ACTIVITY_TYPES)).optional(),
   /** The actor is hidden unless these conditions hold. */
   when: conditions.default({}),
+  /** It is drawn as not running while these hold. That is for a controller in a Pod, which no `stop` step has stopped. */
+  downIf: conditions.optional(),
 })
 
 /** Each is a name, or an object with the fields above. Show only those that the text is about. */

@@ -52,6 +52,8 @@ export const showsBoard = ({ show }: Figure): boolean => show.board && (show.pic
 export const showsRecordsOf = ({ show }: Figure, resource: string): boolean =>
   show.records.some((row) => row.some((shown) => shown === resource))
 
+export const showsActor = ({ show }: Figure, name: string): boolean => show.actors.some((actor) => actor.name === name)
+
 /** The records of Pods and nodes stand apart from the Pods and nodes themselves. */
 export const isDivided = (figure: Figure): boolean => showsRecordsOf(figure, 'pods') || showsRecordsOf(figure, 'nodes')
 

@@ -155,6 +155,7 @@ export const usedMeasures = ({
     names: typeof line === 'string' ? [measure, line] : [measure],
   })),
   ...show.actors.map(({ when }, index) => ({ place: `show.actors[${index}].when`, names: namesIn(when) })),
+  ...show.actors.map(({ downIf = {} }, index) => ({ place: `show.actors[${index}].downIf`, names: namesIn(downIf) })),
   ...show.objects.map(({ badIf }, index) => ({ place: `show.objects[${index}].badIf`, names: badIf.flatMap(namesIn) })),
   ...show.steps.map(({ when, only }, index) => ({
     place: `show.steps[${index}]`,

@@ -230,6 +230,7 @@ const counter = z.strictObject({
  * A detail to write on each Pod:
  * - `version` is the image of its first container without the registry and the owner, such as `nginx:1.27`.
  * - `ip` is its IP address, and `restarts` is its number of restarts.
+ * - `ports` are those on which it listens. The card of an EndpointSlice then has the port to which it leads.
  * - `served` counts the requests that it has served, and `open` those that it is still working on.
  * - `probes` is a failing probe of its first container, such as `readiness ✗`, or else one that passes.
  * - `shutdown` is the stage of its termination: `preStop` while that hook runs, and then `SIGTERM` with the seconds
@@ -241,13 +242,14 @@ const counter = z.strictObject({
 const podDetail = z
   .string()
   .regex(
-    /^(version|ip|restarts|served|open|probes|shutdown|claim|cpu|memory|label:.+|path:.+|file:\/.+)$/,
-    'must be version, ip, restarts, served, open, probes, shutdown, claim, cpu, memory, label:KEY, path:PATH or file:/PATH',
+    /^(version|ip|ports|restarts|served|open|probes|shutdown|claim|cpu|memory|label:.+|path:.+|file:\/.+)$/,
+    'must be version, ip, ports, restarts, served, open, probes, shutdown, claim, cpu, memory, label:KEY, path:PATH or file:/PATH',
   )
 
 /**
  * A detail to write on each node:
  * - `zone` is its zone, `taints` lists its taints, and `label:KEY` is the value of a label.
+ * - `condition` is the status of its condition `Ready`. It stands on the node's card, if there is one.
  * - `disks` are the PersistentVolumes that a Pod on it can reach (○) or holds (●).
  * - `cpu` and `memory` are what its Pods request in total.
  * - `file:/PATH` says whether the file exists on it.
@@ -255,8 +257,8 @@ const podDetail = z
 const nodeDetail = z
   .string()
   .regex(
-    /^(zone|cpu|memory|disks|taints|label:.+|file:\/.+)$/,
-    'must be zone, cpu, memory, disks, taints, label:KEY or file:/PATH',
+    /^(zone|condition|cpu|memory|disks|taints|label:.+|file:\/.+)$/,
+    'must be zone, condition, cpu, memory, disks, taints, label:KEY or file:/PATH',
   )
 
 /**
@@ -413,7 +415,8 @@ const show = z.strictObject({
 /**
  * What a reader does. `finish` lets the figure run to its end, and `choose` picks options by their labels. `press`
  * waits until the button is enabled, and presses it. `wait` lets this time pass, and `until` lets time pass until the
- * conditions hold. `expect` requires that they hold.
+ * conditions hold. `expect` requires that they hold. `acts` requires that the actors have said these things in this order
+ * since the last input. Each is a part of an English message, in which `*` matches any characters.
  */
 const claimStep = z.union([
   z.literal('finish'),
@@ -422,6 +425,7 @@ const claimStep = z.union([
   z.strictObject({ wait: period }),
   z.strictObject({ until: conditions }),
   z.strictObject({ expect: conditions }),
+  z.strictObject({ acts: z.array(z.string()).min(1) }),
 ])
 
 /**

@@ -1,17 +1,17 @@
 /** Finds what the entries of `show.actors` have done and are waiting for, and the moments at which the reader sees each step. */
 import { keyOf } from '#engine/api/object.ts'
 import type { Act, Actor, Subject } from '#engine/cluster/acts/act.ts'
-import { waitsOf } from '#engine/cluster/acts/waits.ts'
+import { heartbeatsDue, waitsOf } from '#engine/cluster/acts/waits.ts'
 import type { History } from '#engine/cluster/history.ts'
 import { type Transition, transitionsSince } from '#engine/cluster/replay-steps.ts'
 import type { World } from '#engine/cluster/world.ts'
-import { sortedKeys } from '#engine/std/sorted.ts'
-import { castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
+import { unique } from '#engine/std/lists.ts'
+import { sortedEntries, sortedKeys } from '#engine/std/sorted.ts'
+import { CAST, castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
 import { ACT_MILLIS } from '#shared/drawing/acts/playback.ts'
 import { stepsIn } from '#shared/drawing/acts/steps.ts'
 import type { ActivityType } from '#shared/drawing/acts/strings.ts'
 import { unmetConditions } from '../file/conditions.ts'
-import type { Figure } from '../file/figure.ts'
 import { type FrameActivity, TICK_MILLIS } from '../protocol.ts'
 import { arriveAt } from './arrival.ts'
 import { measuresOf } from './measures.ts'
@@ -32,9 +32,10 @@ function showsType(run: FigureRun, actor: Actor, type: ActivityType): boolean {
   return shown.acts ? shown.acts.includes(type) : !isRoutine(actor, type)
 }
 
-/** The board draws nodes, and objects of the namespace `default`. */
-function showsSubject(figure: Figure, world: World, { kind, key }: Subject): boolean {
-  if (kind === 'Pod') return shownPods(figure, world).some((pod) => keyOf(pod) === key)
+/** The board draws nodes, and objects of the namespace `default`. kube-proxy can still act on a Pod that has left the board. */
+function showsSubject({ figure, podNames }: FigureRun, world: World, { kind, key }: Subject): boolean {
+  if (kind === 'Pod')
+    return podNames.has(key.replace(/^default\//, '')) || shownPods(figure, world).some((pod) => keyOf(pod) === key)
   return !key.includes('/') || key.startsWith('default/')
 }
 
@@ -49,7 +50,7 @@ export function withSteps(run: FigureRun, history: History, showsCause = false):
   const { figure } = run
   if (figure.show.actors.length === 0) return arriveAt(run, history)
   const isShown = ({ actor, action, subject }: Act, { before, after }: Transition): boolean =>
-    showsType(run, actor, action.type) && [before, after].some((world) => showsSubject(figure, world, subject))
+    showsType(run, actor, action.type) && [before, after].some((world) => showsSubject(run, world, subject))
   const steps = stepsIn(transitionsSince(run.history.world, history), isShown, run.steps.at(-1)?.number)
 
   let latest: FigureRun = { ...run, requests: [], moments: [] }
@@ -68,6 +69,14 @@ export function withSteps(run: FigureRun, history: History, showsCause = false):
   return { ...arriveAt(latest, history), moments: redrawsPicture ? played.map(withPicture) : played }
 }
 
+const nodesWithoutKubelet = ({ machines }: World): readonly string[] =>
+  sortedEntries(machines).flatMap(([node, { kubelet }]) => (kubelet.running ? [] : node))
+
+const programsDown = (run: FigureRun): readonly string[] =>
+  run.figure.show.actors.flatMap(({ name, downIf }) =>
+    downIf && unmetConditions(measuresOf(run), downIf).length === 0 ? CAST[name].programs : [],
+  )
+
 export function frameActivity(run: FigureRun): FrameActivity | undefined {
   const { figure, steps, podNames } = run
   if (figure.show.actors.length === 0) return undefined
@@ -77,10 +86,10 @@ export function frameActivity(run: FigureRun): FrameActivity | undefined {
     origin: run.lastInputAt,
     steps,
     isActing: steps.length > 0 && run.ticksSinceStep * TICK_MILLIS < ACT_MILLIS,
-    waits: waitsOf(world).filter(
-      ({ actor, reason, subject }) => showsType(run, actor, reason.type) && showsSubject(figure, world, subject),
+    waits: [...waitsOf(world), ...heartbeatsDue(world)].filter(
+      ({ actor, reason, subject }) => showsType(run, actor, reason.type) && showsSubject(run, world, subject),
     ),
-    stopped: sortedKeys(world.faults.down),
+    stopped: unique([...sortedKeys(world.faults.down), ...nodesWithoutKubelet(world), ...programsDown(run)]),
     podNames: Object.fromEntries(podNames),
   }
 }

@@ -88,6 +88,7 @@ test('a button with waitFor does nothing until its conditions hold', () => {
   const { figure } = loadFigure(figureFileNamed('claim-outlives-pod'))
   const start = startFigure({ ...figure, show: { ...figure.show, picture: undefined } })
   const frames = framesOf(start, [press('delete'), press('read'), ...ticks(56), press('read'), ...ticks(4)])
-  expect(frames[1]).toEqual(frames[0])
+  // The acts that followed the first press are not played again.
+  expect(frames[1]).toEqual({ ...frames[0], moments: undefined })
   expect(frames.at(-1)!.measures).toMatchObject({ after: 'read', output: 'order 42' })
 })

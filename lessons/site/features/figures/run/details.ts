@@ -17,7 +17,7 @@ import { tonesOf } from '../../../ui/cluster/workload-tones.ts'
 import { amountsOf, usageOf } from '../../pictures/node-resources/data.ts'
 import { activePods, workloadOf } from '../../pictures/pod-choice.ts'
 import type { Detail, Frame, Meter } from '../protocol.ts'
-import { probeText, shutdownText } from './kubelet-details.ts'
+import { listeningPortsOf, probeText, shutdownText } from './kubelet-details.ts'
 import type { FigureRun, ToneKey } from './state.ts'
 
 /** `label:app` → `app` */
@@ -83,6 +83,8 @@ export function podDetail({ history, totals, openRequests }: FigureRun, pod: Pod
       return probeText(history.world, pod)
     case 'shutdown':
       return shutdownText(history.world, pod)
+    case 'ports':
+      return listeningPortsOf(history.world, pod).join(', ')
     case 'claim':
       return podView(pod)
         .claims.map((claim) => claim.name)
@@ -126,6 +128,8 @@ export function nodeDetail(world: World, node: Node, detail: string): Detail {
     case 'cpu':
     case 'memory':
       return requestedOn(world, node, detail)
+    case 'condition':
+      return `Ready=${node.status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'Unknown'}`
     case 'disks':
       return disksAt(world, node).join(', ')
     case 'taints':

@@ -77,8 +77,13 @@ test.each([
   expect(draw({ ...frame, picture })).toContain(rule)
 })
 
-test('liveness-probe gives the times of the first and the last failed check, and records the restart', async () => {
-  const last = (await framesOf('liveness-probe', 1, (text) => text.replace('timeline: false', 'lanes: 1'))).at(-1)!
+test('a released sequence gives the times of the first and the last failed check, and records the restart', async () => {
+  const file = 'lessons/site/features/figures/file/sequence-v1.yaml'
+  const { figure, claims } = loadFigure(file, readFileSync(file, 'utf8').replace('timeline: false', 'lanes: 1'))
+  await loadPictureData('sequence')
+  const { frames, problems } = playClaim(figure, claims[1]!)
+  const last = frames.at(-1)!
+  expect(problems).toEqual([])
   expect(htmlOf(sequence, last)).toMatch(/>2\.7 s–\s12\.7 s</)
   expect(last.timeline.lanes[0]!.at(-1)!.value.restarts).toBe(1)
 })

@@ -2,9 +2,10 @@
 
 import { keyOf } from '#engine/api/object.ts'
 import type { Pod } from '#engine/api/types.generated.ts'
-import type { World } from '#engine/cluster/world.ts'
+import { storeSeenByProxy } from '#engine/cluster/acts/endpoints.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
 import { podView } from '../../../ui/cluster/scene.ts'
-import { type Figure, showsRecordsOf } from '../file/figure.ts'
+import { type Figure, isDivided, showsActor } from '../file/figure.ts'
 import type { Frame, FrameNode, FramePod, PodState } from '../protocol.ts'
 import { frameActivity } from './activity.ts'
 import { frameComponents } from './components.ts'
@@ -34,7 +35,7 @@ type PodStates = Pick<FramePod, 'name' | 'node' | 'state' | 'recordedState' | 's
 /** The state on the node, which can be ahead of the record or behind it. */
 function stateOnNode(figure: Figure, world: World, pod: Pod): PodState {
   // On a node without power, only the record can be terminating.
-  if (showsRecordsOf(figure, 'pods') && faultOf(world, pod.spec.nodeName ?? '') === 'off') return 'stopped'
+  if (isDivided(figure) && faultOf(world, pod.spec.nodeName ?? '') === 'off') return 'stopped'
   const state = podStateOf(world, pod)
   return state === 'starting' && !recordOf(world, pod) ? 'waiting' : state
 }
@@ -50,7 +51,12 @@ function podStatesOf(figure: Figure, world: World, pod: Pod): PodStates {
 function framePods(run: FigureRun, output: string): readonly FramePod[] {
   const { figure } = run
   const { world } = run.history
-  const endpoints = readyEndpoints(figure, world)
+  // Beside kube-proxy, the lines from the Service are its rules, which follow the endpoints late.
+  const endpoints = readyEndpoints(
+    figure,
+    world,
+    showsActor(figure, 'kube-proxy') ? storeSeenByProxy(world) : storeOf(world),
+  )
   const printedWords = output.split(/[\s/]+/)
   return shownPods(figure, world).map((pod) => ({
     ...podStatesOf(figure, world, pod),

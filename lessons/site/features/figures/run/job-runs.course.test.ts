@@ -14,8 +14,13 @@ await Promise.all(DIAGRAM_NAMES.map(loadPictureData))
 
 /** A figure that draws no lanes gets one for its container, so that the timeline records it. */
 function timelineAfter(name: string, ...inputs: readonly Command[]) {
+  const { show } = loadFigure(figureFileNamed(name)).figure
+  return timelineWith(name, show.lanes > 0 ? {} : { lanes: 1, containers: 1 }, inputs)
+}
+
+function timelineWith(name: string, changes: object, inputs: readonly Command[]) {
   const { figure } = loadFigure(figureFileNamed(name))
-  const show = figure.show.lanes > 0 ? figure.show : { ...figure.show, lanes: 1, containers: 1 }
+  const show = { ...figure.show, ...changes }
   let run = inputs.reduce(applyCommand, startFigure({ ...figure, show }))
   while (!isFinished(run)) run = applyCommand(run, { type: 'tick' })
   return run.timeline
@@ -71,7 +76,7 @@ test('a setting that starts the figure over shows no failure before its change',
 })
 
 test('each Pod of a rollout has a lane of its own while there are enough', () => {
-  const { lanes } = timelineAfter('rollout-pace', { type: 'press', control: 'release' })
+  const { lanes } = timelineWith('rollout-pace', { lanes: 8 }, [{ type: 'press', control: 'release' }])
   const names = lanes.map((lane) => unique(lane.map(({ value }) => value.shortName)).join())
   expect(names).toEqual([...'ABCDEFGH'].map((letter) => `web ${letter}`))
 })

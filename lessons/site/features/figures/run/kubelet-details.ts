@@ -1,10 +1,13 @@
 /** What the kubelet is doing to a Pod, which the API does not show. The words are those of Kubernetes in every language. */
 import type { Pod } from '#engine/api/types.generated.ts'
+import { failuresOf, failureThresholdOf } from '#engine/cluster/acts/kubelet-actions.ts'
+import { stoppingWaits } from '#engine/cluster/acts/kubelet-waits.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { uidOnMachine } from '#engine/kinds/core/pod/pod-state.ts'
 import { recordIn } from '#engine/node/kubelet/compact-pod.ts'
 import type { PodRecord } from '#engine/node/kubelet/pod-record.ts'
-import { probeKey, probeOf } from '#engine/node/kubelet/prober/worker.ts'
+import { PROBE_KINDS, probeKey } from '#engine/node/kubelet/prober/worker.ts'
+import { unique } from '#engine/std/lists.ts'
 import { getSorted } from '#engine/std/sorted.ts'
 
 export function recordOf(world: World, pod: Pod): PodRecord | undefined {
@@ -24,22 +27,28 @@ export function probeText(world: World, pod: Pod): string {
   const container = pod.spec.containers[0]!
   const workers = recordOf(world, pod)?.probes
   let passing = ''
-  for (const kind of ['startup', 'liveness', 'readiness'] as const) {
+  for (const kind of PROBE_KINDS) {
     const worker = workers?.[probeKey(kind, container.name)]
     if (!worker || worker.lastSucceeded === null) continue
-    const threshold = probeOf(container, kind)?.failureThreshold
+    const threshold = failureThresholdOf(container, kind)
+    const failures = failuresOf(worker, threshold)
     if (worker.lastSucceeded) passing = `${kind} ✓`
     else if (kind === 'readiness') return `${kind} ✗`
-    else if (worker.resultRun === 0 && !worker.onHold) return ''
-    else return `${kind} ✗ ${worker.onHold ? threshold : worker.resultRun}/${threshold}`
+    else return failures === 0 ? '' : `${kind} ✗ ${failures}/${threshold}`
   }
   return passing
 }
 
 /** `preStop`, or `SIGTERM · 12 s` with the time until SIGKILL. Empty unless a container is being stopped. */
 export function shutdownText(world: World, pod: Pod): string {
-  const [stopping] = Object.values(recordOf(world, pod)?.stopping ?? {})
-  if (!stopping || stopping.stage === 'waiting') return ''
-  if (stopping.stage === 'hook') return 'preStop'
-  return `SIGTERM · ${Math.ceil((stopping.deadline - world.now) / 1000)} s`
+  const record = recordOf(world, pod)
+  const wait = record && stoppingWaits(record)[0]
+  if (!wait) return ''
+  return wait.reason.type === 'pre-stop' ? 'preStop' : `SIGTERM · ${Math.ceil((wait.until - world.now) / 1000)} s`
 }
+
+/** The ports on which the processes of a Pod listen. */
+export const listeningPortsOf = (world: World, pod: Pod): readonly number[] =>
+  unique(
+    (recordOf(world, pod)?.processes ?? []).flatMap(({ ports, exitCode }) => (exitCode === undefined ? ports : [])),
+  )

@@ -6,7 +6,7 @@ import { isSelectorError, parseSelector } from '#engine/api/selector-parser.ts'
 import type { Node, Pod, Service } from '#engine/api/types.generated.ts'
 import { MIRROR_POD_ANNOTATION, POD_NAME_LABEL } from '#engine/api/well-known-names.ts'
 import { allPods, linkName, storeOf, type World } from '#engine/cluster/world.ts'
-import { getObject, listObjects } from '#engine/etcd/store.ts'
+import { getObject, listObjects, type Store } from '#engine/etcd/store.ts'
 import { hasSorted } from '#engine/std/sorted.ts'
 import { type MemberView, membersOf } from '../../../ui/cluster/etcd-members.ts'
 import { endpointsOf, type NodeView, nodeView, podView } from '../../../ui/cluster/scene.ts'
@@ -92,9 +92,9 @@ export const shownNodes = ({ show }: Figure, world: World): readonly (NodeView &
     .filter(({ isControlPlane }) => isNodeShown(show, isControlPlane))
 
 /** The keys of the Pods that are ready endpoints of the figure's Service. */
-export function readyEndpoints(figure: Figure, world: World): readonly string[] {
+export function readyEndpoints(figure: Figure, world: World, store: Store = storeOf(world)): readonly string[] {
   const service = serviceNameOf(figure)
-  const endpoints = service === undefined ? [] : endpointsOf(storeOf(world), qualified(service))
+  const endpoints = service === undefined ? [] : endpointsOf(store, qualified(service))
   return endpoints.filter(({ ready }) => ready).map(({ pod }) => pod)
 }
 

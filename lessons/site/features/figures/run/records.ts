@@ -1,6 +1,6 @@
 /** Reads the objects of `show.records`. The cards of Pods and nodes need nothing here, because each frame has their records. */
 import { controllerOf, type KubeObject } from '#engine/api/object.ts'
-import type { DaemonSet, Pod, ReplicaSet } from '#engine/api/types.generated.ts'
+import type { DaemonSet, EndpointSlice, Pod, ReplicaSet } from '#engine/api/types.generated.ts'
 import { readyPodsIn } from '#engine/cluster/acts/endpoints.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { listObjects } from '#engine/etcd/store.ts'
@@ -40,7 +40,9 @@ function workloadRecord(run: FigureRun, resource: string, workload: KubeObject):
     kind,
     name: metadata.name,
     count: { wanted: wanted ?? 0, found: pods.length, ready: pods.filter(isPodReady).length },
-    ...(kind === 'ReplicaSet' && { version: versionOf(template) }),
+    version: versionOf(template),
+    pods: pods.map((pod) => pod.metadata.name),
+    owner: controllerOf(workload)?.name,
     tone: hasColour ? toneOf(run, template) : undefined,
   }
 }
@@ -57,6 +59,7 @@ function recordsOf(run: FigureRun, resource: RecordResource): readonly FrameReco
       resource,
       kind: slice.kind,
       name: slice.metadata.name,
+      port: (slice as EndpointSlice).ports?.[0]?.port,
       readyPods: readyPodsIn(slice).map((key) => key.replace('default/', '')),
     }))
 }

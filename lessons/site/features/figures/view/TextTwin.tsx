@@ -2,6 +2,8 @@
 import type { JSX } from 'preact'
 import { serviceNameOf } from '../file/figure.ts'
 import type { Detail, FramePod, Span } from '../protocol.ts'
+import { figureActors } from './figure-actors.ts'
+import { cardsOf, shortNamesOf } from './record-cards.ts'
 import { shownSteps } from './Steps.tsx'
 import {
   axisOriginOf,
@@ -73,16 +75,7 @@ function Group({
         ]),
       ),
   ]
-  return (
-    <li>
-      {heading}
-      <ul>
-        {(lines.length > 0 ? lines : [strings.noPods]).map((line, index) => (
-          <li key={index}>{line}</li>
-        ))}
-      </ul>
-    </li>
-  )
+  return <Section heading={heading} lines={lines.length > 0 ? lines : [strings.noPods]} />
 }
 
 function clientLine(props: ViewProps, index: number): string {
@@ -136,12 +129,53 @@ function runLines({ figure, frame, strings, translate }: ViewProps): readonly st
   })
 }
 
+function recordLines(props: ViewProps): readonly string[] {
+  const { figure, frame, strings } = props
+  const cards = figure.show.records.flat().flatMap((resource) => cardsOf(props, resource).flatMap((card) => card ?? []))
+  return cards.map(({ kind, name, fullName, status = '', lines = [], isOutdated = false, isRecord }) => {
+    const owned = shortNamesOf(frame, frame.records.find((one) => one.kind === kind && one.name === fullName)?.pods)
+    return `${isRecord ? `${kind} ${name}` : name}: ${listed([
+      status,
+      ...lines.map(({ text }) => text),
+      owned.length > 0 && strings.owns(owned),
+      isOutdated && strings.outdated,
+    ])}`
+  })
+}
+
+const actorLines = (props: ViewProps): readonly string[] =>
+  figureActors(props)
+    .filter(({ box }) => box.emphasis !== 'hidden')
+    .map(({ node, box }) => `${node === undefined ? box.name : `${box.name} (${node})`}: ${box.status}`)
+
+function Section({
+  heading,
+  lines,
+}: {
+  readonly heading: string
+  readonly lines: readonly string[]
+}): JSX.Element | null {
+  if (lines.length === 0) return null
+  return (
+    <li>
+      {heading}
+      <ul>
+        {lines.map((line, index) => (
+          <li key={index}>{line}</li>
+        ))}
+      </ul>
+    </li>
+  )
+}
+
 export function TextTwin(props: ViewProps): JSX.Element {
   const { figure, frame, strings, translate } = props
   const service = serviceNameOf(figure)
   return (
     <ul class="live-twin">
       {figure.show.steps.length > 0 && <li>{stepsLine(props)}</li>}
+      <Section heading={strings.records} lines={recordLines(props)} />
+      <Section heading={strings.actors} lines={actorLines(props)} />
       {figure.clients.map(({ name }, index) => (
         <li key={name}>{clientLine(props, index)}</li>
       ))}

@@ -2,9 +2,9 @@
 import type { Subject } from '#engine/cluster/acts/act.ts'
 import type { ActListProps } from '#shared/drawing/acts/act-list.ts'
 import { type DrawnActor, drawnActor, type ShownActor } from '#shared/drawing/acts/drawn-actors.ts'
-import { cardId, nodeAreaId, SERVICE_ID } from '../board-ids.ts'
+import { cardId, nodeAreaId, PENDING_AREA, SERVICE_ID } from '../board-ids.ts'
 import { unmetConditions } from '../file/conditions.ts'
-import { showsRecordsOf } from '../file/figure.ts'
+import { isDivided, showsRecordsOf } from '../file/figure.ts'
 import type { FrameActivity } from '../protocol.ts'
 import { recordName } from './record-cards.ts'
 import type { FrameProps } from './wording.ts'
@@ -13,24 +13,32 @@ export type FigureActor = ShownActor & DrawnActor
 
 const nameIn = ({ key }: Subject): string => key.slice(key.indexOf('/') + 1)
 
-function nameOf({ frame }: FrameProps, activity: FrameActivity, subject: Subject): string {
+function nameOf({ frame, strings }: FrameProps, activity: FrameActivity, subject: Subject): string {
   const name = nameIn(subject)
   if (subject.kind === 'Pod') return activity.podNames[name] ?? name
   if (subject.kind === 'Node') return name
+  if (subject.kind === 'PersistentVolumeClaim') return `PVC ${name}`
+  // A provisioner names a volume after the UID of its claim.
+  if (subject.kind === 'PersistentVolume' && name.startsWith('pvc-')) return strings.volumeName
   const record = frame.records.find((one) => one.kind === subject.kind && one.name === name)
   if (!record) return `${subject.kind} ${name}`
-  return record.version ?? recordName(record)
+  return record.kind === 'ReplicaSet' ? record.version! : recordName(record)
 }
 
-/** A kubelet and kube-proxy act on what runs. All others write records, and point at a Pod or a node only if that has no card. */
-function targetOf({ figure, frame }: FrameProps, subject: Subject, actor: ShownActor): string {
+/** A kubelet acts on what runs, and kube-proxy on the Service's address. All others write records, and point at a Pod or a node only if that has no card. */
+function targetOf({ figure, frame }: FrameProps, subject: Subject, actor: ShownActor): string | undefined {
   const name = nameIn(subject)
   if (actor.name === 'endpointslice-controller') {
     const slice = frame.records.find(({ kind }) => kind === 'EndpointSlice')
     return slice ? cardId(slice.kind, slice.name) : SERVICE_ID
   }
-  const actsOnNode = actor.name === 'kubelet' || actor.name === 'kube-proxy'
-  if (subject.kind === 'Pod' && (actsOnNode || !showsRecordsOf(figure, 'pods'))) return name
+  if (actor.name === 'kube-proxy') return SERVICE_ID
+  const isPending = frame.pods.some((pod) => pod.name === name && pod.node === '')
+  if (actor.name === 'scheduler' && isPending && figure.show.pending) return PENDING_AREA
+  if (subject.kind === 'Pod' && actor.name === 'kubelet') return name
+  // A controller among the records does not reach across to what runs.
+  if (subject.kind === 'Pod' && !showsRecordsOf(figure, 'pods'))
+    return isDivided(figure) && actor.name !== 'scheduler' ? undefined : name
   if (subject.kind === 'Node' && !showsRecordsOf(figure, 'nodes')) return nodeAreaId(name)
   return cardId(subject.kind, name)
 }

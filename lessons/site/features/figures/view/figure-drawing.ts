@@ -1,12 +1,12 @@
 /** Translates a figure's frame to the shared drawing. Its height depends only on the figure's file, so the page never shifts. */
 import { CAST } from '#shared/drawing/acts/cast.ts'
 import type { Area, Box, Drawing, Grid, Link, Rows } from '#shared/drawing/model.ts'
-import { clientId, groupAreaId, nodeAreaId, SERVICE_ID } from '../board-ids.ts'
+import { clientId, groupAreaId, nodeAreaId, PENDING_AREA, SERVICE_ID } from '../board-ids.ts'
 import { isDivided, serviceNameOf, showsRecordsOf } from '../file/figure.ts'
 import type { FrameNode } from '../protocol.ts'
 import { componentBox, detailLines, isClaim, memberBox, objectBox, objectId, podBox, podsIn } from './boxes.ts'
 import { type FigureActor, figureActors } from './figure-actors.ts'
-import { recordRow } from './record-cards.ts'
+import { ownerLinks, recordRow } from './record-cards.ts'
 import { clientName, type FrameProps, nodeStateText, noteOn, serviceExists, serviceStateText } from './wording.ts'
 
 const BOXES_PER_ROW = 4
@@ -28,7 +28,7 @@ function clientRow(props: FrameProps): readonly Area[] {
       id: clientId(index),
       kind: 'Client',
       name: clientName(props, index),
-      status: show && (show === 'address' ? `→ ${address}` : response),
+      status: show && (show === 'address' ? `→ ${address || props.strings.noAddress}` : response),
       // Behind a Service, single requests fail, and the box would flicker.
       tone: isFailing && (show === 'response' || !service) ? 'bad' : 'normal',
     }
@@ -86,6 +86,10 @@ function nodeStatus({ figure, strings }: FrameProps, node: FrameNode): Pick<Area
 
 function nodeArea(props: FrameProps, node: FrameNode, actors: readonly FigureActor[]): Area {
   const { figure, strings, translate } = props
+  const isOnCard = (index: number): boolean =>
+    figure.show.nodes[index] === 'condition' && showsRecordsOf(figure, 'nodes')
+  const withoutCardDetails = <Value>(values: readonly Value[]): readonly Value[] =>
+    values.filter((_value, index) => !isOnCard(index))
   const notes = figure.show.nodeNotes ? [noteOn(props, node)] : []
   return {
     id: nodeAreaId(node.name),
@@ -94,7 +98,7 @@ function nodeArea(props: FrameProps, node: FrameNode, actors: readonly FigureAct
     ...nodeStatus(props, node),
     resident: actors.find((actor) => actor.node === node.name)?.box,
     lines: [
-      ...detailLines(strings, figure.show.nodes, node.details),
+      ...detailLines(strings, withoutCardDetails(figure.show.nodes), withoutCardDetails(node.details)),
       ...notes.map(({ text, bad }) => ({ text, tone: bad ? ('bad' as const) : undefined })),
     ],
     boxes: boxesOn(props, node.name),
@@ -116,12 +120,12 @@ function areaRow(props: FrameProps, actors: readonly FigureActor[]): readonly Ar
 }
 
 const pendingArea = (props: FrameProps): Area => ({
-  id: 'no node',
+  id: PENDING_AREA,
   kind: 'Area',
   name: props.strings.unscheduled,
   tone: 'idle',
   boxes: boxesOn(props, ''),
-  grid: { ...gridOf(props), rows: 1, columns: BOXES_PER_ROW },
+  grid: { ...gridOf(props), rows: 1, columns: props.figure.show.columns ?? BOXES_PER_ROW },
 })
 
 /** An entry of `show.objects` that matches nothing has a placeholder. */
@@ -148,7 +152,7 @@ function clientLinks({ figure, frame }: FrameProps): readonly Link[] {
     .map(({ name }) => name)
   const drawn = [...frame.pods, ...frame.components, ...frame.members].map(({ name }) => name)
   return figure.clients.flatMap(({ service }, index) => {
-    if (service) return wire(clientId(index), SERVICE_ID, false)
+    if (service) return wire(clientId(index), SERVICE_ID, frame.clients[index]!.address === '')
     const { target = '', isFailing } = frame.clients[index]!
     const targets = apiServers.includes(target) ? apiServers : [drawn.find((name) => name === target)]
     return targets.map((name) => wire(clientId(index), name, isFailing))
@@ -209,8 +213,8 @@ function controlPlaneRows(props: FrameProps, actors: readonly FigureActor[]): Ro
   const actorsIn = (row: number): readonly Box[] => boxesOf(actors.filter((actor) => rowOfActor(actor) === row))
   return [
     ...records.map((resources, row) => [recordRow(props, resources), ...actorsIn(row)]),
-    pending ? [pendingArea(props), ...actorsIn(records.length)] : [],
     actorsIn(-1),
+    pending ? [pendingArea(props), ...actorsIn(records.length)] : [],
   ]
 }
 
@@ -221,6 +225,6 @@ export function figureDrawing(props: FrameProps): Drawing {
     actors.filter((actor) => actor.name !== 'kubelet' && !standsAtService(props, actor)),
   )
   const running = [...entranceRows(props, actors), areaRow(props, actors), objectRow(props)]
-  const links = [...linksOf(props), ...actors.flatMap((actor) => actor.links)]
+  const links = [...linksOf(props), ...ownerLinks(props), ...actors.flatMap((actor) => actor.links)]
   return isDivided(props.figure) ? { knowledge: known, rows: running, links } : { rows: [...known, ...running], links }
 }

@@ -1,6 +1,6 @@
 /** Words a frame's values in the reader's language, for both the picture and its text twin. */
 import type { Language } from '../../../platform/language.ts'
-import type { Counter, Figure, Text } from '../file/figure.ts'
+import { type Counter, type Figure, showsActor, type Text } from '../file/figure.ts'
 import type {
   Detail,
   FileContent,
@@ -90,9 +90,11 @@ export const serviceExists = ({ figure, frame }: FrameProps): boolean =>
   frame.clients[figure.clients.findIndex(({ service }) => service)]!.address !== ''
 
 export function serviceStateText(props: FrameProps): string {
-  const { frame, strings } = props
+  const { figure, frame, strings } = props
   if (!serviceExists(props)) return strings.noService
-  return frame.selector ? strings.selects(frame.selector) : strings.endpoints(Number(frame.measures.endpoints))
+  if (frame.selector) return strings.selects(frame.selector)
+  if (!showsActor(figure, 'kube-proxy')) return strings.endpoints(Number(frame.measures.endpoints))
+  return strings.forwards(frame.pods.filter(({ isEndpoint }) => isEndpoint).map(({ shortName }) => shortName))
 }
 
 export function objectStateText(strings: FigureStrings, { text, content, state }: FrameObject): string {

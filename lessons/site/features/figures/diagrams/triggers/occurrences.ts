@@ -1,18 +1,20 @@
-/** Lists what the API server, the kubelets, kube-proxy and a figure's clients did between two frames. */
+/** Lists what happened between two frames, under the names that a diagram's `on` uses. engine/cluster/acts finds what the nodes did. */
 import { isDeleting, type KubeObject } from '#engine/api/object.ts'
-import { readyPodsIn } from '#engine/cluster/acts/endpoints.ts'
+import {
+  type ContainerChange,
+  containerChanges,
+  probeChanges,
+  type RecordChange,
+  recordChangesIn,
+} from '#engine/cluster/acts/container-changes.ts'
+import { endpointChanges, readyPodsIn, slicesSeenByProxy } from '#engine/cluster/acts/endpoints.ts'
 import { type Transition, transitionsSince } from '#engine/cluster/replay-steps.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { changesSince, getObject, type LoggedChange } from '#engine/etcd/store.ts'
 import { LEASE_RENEW_INTERVAL, leaseRenewTime } from '#engine/node/heartbeat.ts'
-import { recordFrom } from '#engine/node/kubelet/compact-pod.ts'
-import type { PodRecord } from '#engine/node/kubelet/pod-record.ts'
-import { PROBE_KINDS, probeKey } from '#engine/node/kubelet/prober/worker.ts'
-import type { ContainerRecord } from '#engine/node/runtime/cri.ts'
 import { sortedEntries } from '#engine/std/sorted.ts'
 import { visitDifferences } from '#engine/std/sorted-differences.ts'
 import type { Millis } from '#engine/std/time.ts'
-import { slicesSeenByProxy } from '../../../pictures/timeline/effects.ts'
 import type { OccurrenceType } from '../../file/sequence-and-loop-schema.ts'
 import { isFailure, isSuccess } from '../../run/requests.ts'
 import type { FigureRun } from '../../run/state.ts'
@@ -44,53 +46,40 @@ function ofWrite({ resource, before, after }: LoggedChange): readonly Untimed[] 
   return beginsDeletion ? [{ type: 'deleted', resource, object: before }, write] : [write]
 }
 
-const KILLED = 137
-
-function ofContainer(was: PodRecord, is: PodRecord, container: ContainerRecord, now: Millis): readonly Untimed[] {
-  const { id, name, state, exitCode } = container
-  const earlier = was.runtime.containers.find((one) => one.id === id)?.state ?? 'created'
-  const stopping = was.stopping[id]
-  const stage = is.stopping[id]?.stage
-  const hasExited = state === 'exited' && earlier !== 'exited'
-  const types: OccurrenceType[] = []
-  if (earlier === 'created' && state !== 'created') types.push('started')
-  if (stage !== stopping?.stage && stage === 'hook') types.push('preStop')
-  if (stage !== stopping?.stage && stage === 'signalled') types.push('SIGTERM')
-  if (hasExited) types.push(exitCode === KILLED && stopping && stopping.deadline <= now ? 'SIGKILL' : 'exited')
-  return types.map((type) => ({ type, container: name, ...(type === 'exited' && { value: exitCode }) }))
+const CONTAINER_OCCURRENCES: Readonly<Record<ContainerChange['type'], OccurrenceType>> = {
+  start: 'started',
+  'pre-stop': 'preStop',
+  sigterm: 'SIGTERM',
+  sigkill: 'SIGKILL',
+  exit: 'exited',
 }
 
-/** The engine skips a probe that would pass again, so only the first success in a row counts. */
-const ofProbes = (was: PodRecord, is: PodRecord, container: string): readonly Untimed[] =>
-  PROBE_KINDS.flatMap((kind): readonly Untimed[] => {
-    const before = was.probes[probeKey(kind, container)]
-    const after = is.probes[probeKey(kind, container)]
-    if (!before || !after || after.lastSucceeded === null) return []
-    if (after.lastSucceeded) return before.lastSucceeded ? [] : [{ type: `${kind}Passed`, container }]
-    const hasRun =
-      before.lastSucceeded !== false || before.resultRun !== after.resultRun || (after.onHold && !before.onHold)
-    return hasRun ? [{ type: `${kind}Failed`, container }] : []
-  })
+function ofPod({ before, after }: RecordChange, now: Millis): readonly Untimed[] {
+  if (!before) return []
+  const ofProbes = probeChanges(before, after).map(
+    ({ container, probe, hasPassed }): Untimed => ({ type: `${probe}${hasPassed ? 'Passed' : 'Failed'}`, container }),
+  )
+  const ofContainers = containerChanges(before, after, now).map(
+    ({ type, container }): Untimed => ({
+      type: CONTAINER_OCCURRENCES[type],
+      container: container.name,
+      ...(type === 'exit' && { value: container.exitCode }),
+    }),
+  )
+  return [...ofProbes, ...ofContainers].map((occurrence) => ({ ...occurrence, resource: 'pods', object: after.pod }))
+}
 
-const ofPod = (was: PodRecord, is: PodRecord, now: Millis): readonly Untimed[] =>
-  [
-    ...is.pod.spec.containers.flatMap(({ name }) => ofProbes(was, is, name)),
-    ...is.runtime.containers.flatMap((container) => ofContainer(was, is, container, now)),
-  ].map((occurrence) => ({ ...occurrence, resource: 'pods', object: is.pod }))
-
-function ofTransition({ before, fact, after }: Transition): readonly Occurrence[] {
-  const found = (changesSince(storeOf(after), storeOf(before).revision) ?? []).flatMap(ofWrite)
-  visitDifferences(before.machines, after.machines, (_node, earlier, later) => {
-    if (!earlier || !later) return
-    visitDifferences(earlier.pods, later.pods, (_uid, was, is) => {
-      if (was && is) found.push(...ofPod(recordFrom(was), recordFrom(is), after.now))
-    })
-  })
-  visitDifferences(slicesSeenByProxy(before), slicesSeenByProxy(after), (_key, was, is) => {
-    const ready = readyPodsIn(is)
-    const slice = { object: (is ?? was)!, value: ready.length }
-    if (readyPodsIn(was).join() !== ready.join()) found.push({ type: 'rulesChanged', ...slice })
-    if (readyPodsIn(was).some((pod) => !ready.includes(pod))) found.push({ type: 'ruleRemoved', ...slice })
+function ofTransition(transition: Transition): readonly Occurrence[] {
+  const { before, fact, after } = transition
+  const found = [
+    ...(changesSince(storeOf(after), storeOf(before).revision) ?? []).flatMap(ofWrite),
+    ...recordChangesIn(transition).flatMap((change) => ofPod(change, after.now)),
+  ]
+  visitDifferences(slicesSeenByProxy(before), slicesSeenByProxy(after), (_key, earlier, later) => {
+    const { added, removed } = endpointChanges(earlier, later)
+    const slice = { object: (later ?? earlier)!, value: readyPodsIn(later).length }
+    if (added.length + removed.length > 0) found.push({ type: 'rulesChanged', ...slice })
+    if (removed.length > 0) found.push({ type: 'ruleRemoved', ...slice })
   })
   return found.map((occurrence) => ({ ...occurrence, at: after.now, isByReader: 'terminal' in fact }))
 }

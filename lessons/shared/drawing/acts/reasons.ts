@@ -1,0 +1,74 @@
+/** The reasons that actors give for their acts, in English and Chinese. A message starts with its reason, as in "had 3, wants 4: creates web D". */
+import type { EndpointCause, EvictionCause, Obstacle, PodCount, ScaleCause } from '#engine/cluster/acts/act.ts'
+
+interface Reasons {
+  readonly count: (count: PodCount) => string
+  readonly scale: (cause: ScaleCause) => string
+  readonly obstacles: Readonly<Record<Obstacle, string>>
+  readonly evictions: Readonly<Record<EvictionCause, string>>
+  readonly unlistings: Readonly<Record<Exclude<EndpointCause, 'readiness'>, string>>
+  /** By the probe that has failed, the reason of an exit, or `deletion`. */
+  readonly stops: Readonly<Record<string, string>>
+}
+
+export const EN_REASONS: Reasons = {
+  count: ({ found, wanted }) => `had ${found}, wants ${wanted}`,
+  scale(cause) {
+    if (cause.type === 'replicas') return `Deployment wants ${cause.replicas}`
+    if (cause.type === 'recreate') return 'old Pods go first'
+    return cause.type === 'room'
+      ? `had ${cause.found}, may have ${cause.most}`
+      : `had ${cause.ready} ready, needs ${cause.least}`
+  },
+  obstacles: {
+    cpu: 'too little CPU left',
+    memory: 'too little memory left',
+    volume: 'its volume is out of reach',
+    claim: 'its claim has no volume',
+    spread: 'Pods must stay apart',
+    selector: 'no labels match',
+    cordon: 'nodes are cordoned',
+    taint: 'nodes are tainted',
+  },
+  evictions: { taint: 'time is up', preemption: 'needs the room', 'node-gone': 'its node is gone' },
+  unlistings: { selector: 'labels do not match', deletion: 'Pod was deleted' },
+  stops: {
+    liveness: 'liveness failed',
+    startup: 'startup probe failed',
+    deletion: 'Pod was deleted',
+    Error: 'it crashed',
+    OOMKilled: 'it ran out of memory',
+    Completed: 'it exited',
+  },
+}
+
+export const ZH_CN_REASONS: Reasons = {
+  count: ({ found, wanted }) => `原有 ${found} 个，应有 ${wanted} 个`,
+  scale(cause) {
+    if (cause.type === 'replicas') return `Deployment 要 ${cause.replicas} 个`
+    if (cause.type === 'recreate') return '先停掉旧 Pod'
+    return cause.type === 'room'
+      ? `原有 ${cause.found}，最多 ${cause.most}`
+      : `就绪 ${cause.ready}，至少 ${cause.least}`
+  },
+  obstacles: {
+    cpu: '剩余 CPU 不足',
+    memory: '剩余内存不足',
+    volume: '访问不到它的卷',
+    claim: '它的申领还没有卷',
+    spread: 'Pod 必须分散',
+    selector: '标签都不匹配',
+    cordon: '节点已封锁',
+    taint: '节点有污点',
+  },
+  evictions: { taint: '等待时间已到', preemption: '需要腾出位置', 'node-gone': '节点已不存在' },
+  unlistings: { selector: '标签不匹配', deletion: 'Pod 已被删除' },
+  stops: {
+    liveness: '存活探测失败',
+    startup: '启动探测失败',
+    deletion: 'Pod 已被删除',
+    Error: '容器崩溃',
+    OOMKilled: '内存耗尽',
+    Completed: '容器已退出',
+  },
+}
