@@ -20,7 +20,16 @@ function twinOf(file: string, ticks = 0): string {
   let run = startFigure(figure)
   for (let tick = 0; tick < ticks; tick++) run = applyCommand(run, { type: 'tick' })
   const translate = (text) => textIn(text, 'en')
-  return render(h(TextTwin, { figure, frame: frameOf(run), strings: FIGURE_STRINGS.en, translate, perform: () => {} }))
+  return render(
+    h(TextTwin, {
+      figure,
+      frame: frameOf(run),
+      language: 'en',
+      strings: FIGURE_STRINGS.en,
+      translate,
+      perform: () => {},
+    }),
+  )
 }
 
 test('it lists the steps of the chosen design, and names the current one', () => {
@@ -39,4 +48,16 @@ test('it gives the outcome and the times of each run', () => {
   expect(twinOf(figureFileNamed('job-backoff'), 16)).toMatch(
     /<li>Attempt 1: Failed \(0 s → \d+ s\)<\/li><li>Attempt 2: /,
   )
+})
+
+test('it tells the records, their owners, and what each actor says', () => {
+  const twin = twinOf(figureFileNamed('delete-or-fix'))
+  expect(twin).toContain('<li>ReplicaSet: wants 1 · has 1, ngnix:1.27, owns web A</li>')
+  expect(twin).toMatch(
+    /<li>ReplicaSet controller: counts the Pods<\/li><li>kubelet \(node-1\): backs off, pulls again for web A in \d+ s<\/li>/,
+  )
+})
+
+test('it leaves out an actor that is hidden', () => {
+  expect(twinOf(figureFileNamed('one-container'))).not.toContain('kubelet')
 })

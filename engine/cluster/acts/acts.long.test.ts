@@ -1,0 +1,171 @@
+/** Each kind of act, from a small run of a real cluster. */
+import { describe, expect, test } from 'vitest'
+import { minutes, seconds } from '../../std/time.ts'
+import type { Action } from './act.ts'
+import { clusterWith, createPod, runAfter, type SmallRun } from './run-fixtures.ts'
+
+const EMPTY = clusterWith('one-node')
+const CREATE_WEB = 'kubectl create deployment web --image=nginx:1.27 --replicas=2'
+const WEB = clusterWith('one-node', CREATE_WEB, 'kubectl expose deployment web --port=80')
+const FIRST_POD = '$(kubectl get pods -o name | head -n 1)'
+
+const actionsIn = ({ acts }: SmallRun, ...types: readonly Action['type'][]): readonly Action[] =>
+  acts
+    .filter(({ action, subject }) => types.includes(action.type) && !subject.key.startsWith('kube-'))
+    .map(({ action }) => action)
+
+const storyOf = ({ acts }: SmallRun): readonly string[] =>
+  acts.map(({ actor, action, subject }) => `${actor.name} ${action.type} ${subject.kind}`)
+
+describe('workloads', () => {
+  test('scaling is a chain from the user to kube-proxy, without any bookkeeping', () => {
+    const run = runAfter(WEB, 'kubectl scale deployment web --replicas=3', seconds(10))
+    expect(storyOf(run)).toEqual([
+      'kubectl scale Deployment',
+      'deployment-controller scale ReplicaSet',
+      'replicaset-controller create Pod',
+      'kube-scheduler bind Pod',
+      'node-1 receive Pod',
+      'node-1 start Pod',
+      'node-1 mark-ready Pod',
+      'endpointslice-controller list-endpoint Pod',
+      'kube-proxy route Pod',
+    ])
+    expect(actionsIn(run, 'scale', 'create', 'bind', 'mark-ready')).toEqual([
+      { type: 'scale', from: 2, to: 3 },
+      { type: 'scale', from: 2, to: 3, cause: { type: 'replicas', replicas: 3 } },
+      { type: 'create', count: { found: 2, wanted: 3 } },
+      { type: 'bind', node: 'node-1' },
+      { type: 'mark-ready', isUnprobed: true },
+    ])
+  })
+
+  test('a surplus Pod is deleted, unlisted, stopped and removed', () => {
+    const run = runAfter(WEB, 'kubectl scale deployment web --replicas=1', seconds(10))
+    expect(actionsIn(run, 'delete', 'sigterm', 'remove', 'notice-exit')).toEqual([
+      { type: 'delete', count: { found: 2, wanted: 1 } },
+      { type: 'sigterm', cause: 'deletion' },
+      { type: 'remove' },
+    ])
+    expect(actionsIn(run, 'unlist-endpoint', 'unroute')).toEqual([
+      { type: 'unlist-endpoint', cause: 'deletion' },
+      { type: 'unroute' },
+    ])
+  })
+
+  test('a rolling update gives the limit that allows each of its moves', () => {
+    const run = runAfter(WEB, 'kubectl set image deployment web nginx=nginx:1.28', seconds(30))
+    expect(actionsIn(run, 'update', 'add-version', 'scale')).toEqual([
+      { type: 'update' },
+      { type: 'add-version' },
+      { type: 'scale', from: 2, to: 1, cause: { type: 'spare', ready: 3, least: 2 } },
+      { type: 'scale', from: 1, to: 2, cause: { type: 'room', found: 2, most: 3 } },
+      { type: 'scale', from: 1, to: 0, cause: { type: 'spare', ready: 3, least: 2 } },
+    ])
+  })
+
+  test('Recreate empties the old ReplicaSet first', () => {
+    const patch = `kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'`
+    const run = runAfter(WEB, `${patch}; kubectl set image deployment web nginx=nginx:1.28`, seconds(30))
+    expect(actionsIn(run, 'scale', 'add-version')).toEqual([
+      { type: 'scale', from: 2, to: 0, cause: { type: 'recreate' } },
+      { type: 'add-version' },
+    ])
+  })
+
+  test('a relabelled Pod is released and unlisted, and adopted when it matches again', () => {
+    const left = runAfter(WEB, `kubectl label ${FIRST_POD} app=debug --overwrite`, seconds(10))
+    expect(actionsIn(left, 'release', 'adopt')).toEqual([{ type: 'release' }])
+    expect(actionsIn(left, 'unlist-endpoint')).toEqual([{ type: 'unlist-endpoint', cause: 'selector' }])
+    const back = runAfter(left.world, 'kubectl label pod -l app=debug app=web --overwrite', seconds(10))
+    expect(actionsIn(back, 'release', 'adopt')).toEqual([{ type: 'adopt' }])
+    expect(actionsIn(back, 'list-endpoint')).toEqual([{ type: 'list-endpoint', cause: 'selector' }])
+  })
+
+  test('a refused Pod is one act, however often the controller tries', () => {
+    const run = runAfter(WEB, 'kubectl set serviceaccount deployment web missing', seconds(30))
+    expect(actionsIn(run, 'fail-to-create', 'create')).toEqual([{ type: 'fail-to-create' }])
+  })
+})
+
+describe('the scheduler', () => {
+  test.each([
+    ['cpu', createPod({ resources: { requests: { cpu: '900' } } })],
+    ['memory', createPod({ resources: { requests: { memory: '900Gi' } } })],
+    ['selector', createPod({}, { nodeSelector: { disk: 'ssd' } })],
+    ['cordon', `kubectl cordon node-1; ${createPod({})}`],
+    ['taint', `kubectl taint node node-1 team=a:NoSchedule; ${createPod({})}`],
+  ])('says that the obstacle is %s', (obstacle, line) => {
+    expect(actionsIn(runAfter(EMPTY, line, seconds(5)), 'find-no-node')).toEqual([{ type: 'find-no-node', obstacle }])
+  })
+})
+
+describe('the kubelet', () => {
+  const BREAK = 'kubectl exec web -- rm /usr/share/nginx/html/index.html'
+  const PROBE = { httpGet: { port: 80 }, periodSeconds: 2 }
+  const failures = (probe: string): readonly object[] =>
+    [1, 2, 3].map((count) => ({ type: 'probe-fail', probe, failures: count, threshold: 3 }))
+
+  test('counts failed liveness probes, and gives them as the cause of the restart', () => {
+    const run = runAfter(clusterWith('one-node', createPod({ livenessProbe: PROBE })), BREAK, seconds(20))
+    expect(actionsIn(run, 'probe-fail', 'sigterm', 'notice-exit', 'restart', 'probe-pass')).toEqual([
+      ...failures('liveness'),
+      { type: 'sigterm', cause: 'liveness' },
+      { type: 'restart', container: 'web', cause: 'liveness' },
+      { type: 'probe-pass', probe: 'liveness' },
+    ])
+  })
+
+  test('stops counting readiness probes at their threshold', () => {
+    const start = clusterWith('one-node', createPod({ readinessProbe: PROBE }), 'kubectl expose pod web --port=80')
+    expect(
+      actionsIn(runAfter(start, BREAK, seconds(30)), 'probe-fail', 'find-unready', 'mark-not-ready', 'unlist-endpoint'),
+    ).toEqual([...failures('readiness'), { type: 'mark-not-ready' }, { type: 'unlist-endpoint', cause: 'readiness' }])
+  })
+
+  test('has nothing to count in a container that was never ready', () => {
+    const run = runAfter(EMPTY, createPod({ readinessProbe: { ...PROBE, httpGet: { port: 81 } } }), seconds(30))
+    expect(actionsIn(run, 'probe-fail', 'find-unready')).toEqual([{ type: 'find-unready' }])
+  })
+
+  test.each([
+    [1, 'Error'],
+    [0, 'Completed'],
+  ])('notices the exit code %i, and restarts the container', (code, reason) => {
+    const run = runAfter(EMPTY, createPod({ command: ['sh', '-c', `sleep 20; exit ${code}`] }), seconds(35))
+    expect(actionsIn(run, 'start', 'notice-exit', 'restart')).toEqual([
+      { type: 'start', container: 'web' },
+      { type: 'notice-exit', reason },
+      { type: 'restart', container: 'web', cause: reason },
+    ])
+  })
+
+  test('fails to start a container whose image does not exist', () => {
+    const [first] = actionsIn(runAfter(EMPTY, createPod({ image: 'ngnix' }), seconds(8)), 'start', 'fail-to-start')
+    expect(first).toEqual({ type: 'fail-to-start', reason: 'ErrImagePull' })
+  })
+
+  test('runs the hook, sends SIGTERM, and kills a process that ignores it', () => {
+    const stubborn = createPod({ command: ['sleep', '1d'], lifecycle: { preStop: { sleep: { seconds: 2 } } } })
+    const run = runAfter(clusterWith('one-node', stubborn), 'kubectl delete pod web', seconds(40))
+    expect(actionsIn(run, 'pre-stop', 'sigterm', 'sigkill').map(({ type }) => type)).toEqual([
+      'pre-stop',
+      'sigterm',
+      'sigkill',
+    ])
+  })
+})
+
+test('a silent node is marked, and then its Pods are evicted', () => {
+  const run = runAfter(
+    clusterWith('two-nodes', createPod({}, { nodeName: 'node-1' })),
+    { type: 'machine/crashed', machine: 'node-1' },
+    minutes(7),
+  )
+  expect(storyOf(run).filter((line) => line.startsWith('node-1'))).toEqual([])
+  expect(actionsIn(run, 'mark-silent', 'mark-not-ready', 'evict')).toEqual([
+    { type: 'mark-silent' },
+    { type: 'mark-not-ready' },
+    { type: 'evict', cause: 'taint' },
+  ])
+})

@@ -1,0 +1,102 @@
+/** Each wait must end when its act really happens. */
+import { expect, test } from 'vitest'
+import { type Millis, minutes, seconds } from '../../std/time.ts'
+import { type Action, NO_DEADLINE, type WaitReason } from './act.ts'
+import { clusterWith, createPod, runAfter, type SmallRun } from './run-fixtures.ts'
+import { heartbeatsDue, waitsOf } from './waits.ts'
+
+const EMPTY = clusterWith('one-node')
+
+/** For each act of this type that a wait has announced, how long after the end of that wait it came. */
+function delaysIn(
+  { transitions, acts }: SmallRun,
+  reason: WaitReason['type'],
+  type: Action['type'],
+): readonly Millis[] {
+  const waits = transitions.flatMap(({ after }) => waitsOf(after)).filter((wait) => wait.reason.type === reason)
+  return acts
+    .filter(({ action, subject }) => action.type === type && !subject.key.startsWith('kube-'))
+    .flatMap(({ at, actor, subject }) => {
+      const wait = waits.findLast(
+        (one) => one.since < at && one.subject.key === subject.key && one.actor.name === actor.name,
+      )
+      return wait ? at - wait.until : []
+    })
+}
+
+function expectOnTime(delays: readonly Millis[], count: number, latest: Millis): void {
+  expect(delays).toHaveLength(count)
+  expect(Math.min(...delays)).toBeGreaterThanOrEqual(0)
+  expect(Math.max(...delays)).toBeLessThanOrEqual(latest)
+}
+
+/** The time for a request to reach the API server. */
+const AT_ONCE: Millis = 100
+
+test('the node controller gives up at its next check, and evicts when the toleration ends', () => {
+  const start = clusterWith('two-nodes', createPod({}, { nodeName: 'node-1' }))
+  const run = runAfter(start, { type: 'machine/crashed', machine: 'node-1' }, minutes(7))
+  expectOnTime(delaysIn(run, 'heartbeat', 'mark-silent'), 1, seconds(5))
+  expectOnTime(delaysIn(run, 'toleration', 'evict'), 1, AT_ONCE)
+  expect(waitsOf(run.world)).toEqual([])
+  expect(heartbeatsDue(run.world).map(({ actor }) => actor.name)).toEqual(['node-2'])
+})
+
+test('the second and third probe come when they are due', () => {
+  const start = clusterWith('one-node', createPod({ livenessProbe: { httpGet: { port: 80 }, periodSeconds: 5 } }))
+  expect(waitsOf(start)).toEqual([])
+  const run = runAfter(start, 'kubectl exec web -- rm /usr/share/nginx/html/index.html', seconds(20))
+  expectOnTime(delaysIn(run, 'probe', 'probe-fail'), 2, AT_ONCE)
+})
+
+test('a crashing container is restarted after its back-off', () => {
+  const run = runAfter(EMPTY, createPod({ command: ['sh', '-c', 'exit 1'] }), seconds(130))
+  expectOnTime(delaysIn(run, 'restart-back-off', 'restart'), 3, seconds(15))
+})
+
+test('a pull is repeated after its back-off', () => {
+  const run = runAfter(EMPTY, createPod({ image: 'ngnix' }), seconds(70))
+  const waits = run.transitions.flatMap(({ after }) => waitsOf(after))
+  const failures = run.acts.filter(({ action }) => action.type === 'fail-to-start')
+  const ends = [...new Set(waits.map(({ until }) => until))]
+  expect(new Set(waits.map(({ reason }) => reason.type))).toEqual(new Set(['pull-back-off']))
+  expectOnTime(
+    failures.slice(1).map(({ at }, index) => at - ends[index]!),
+    2,
+    seconds(17),
+  )
+})
+
+test('the hook and the signal share the grace period, at whose end the container is killed', () => {
+  const stubborn = createPod({ command: ['sleep', '1d'], lifecycle: { preStop: { sleep: { seconds: 2 } } } })
+  const run = runAfter(clusterWith('one-node', stubborn), 'kubectl delete pod web', seconds(40))
+  expectOnTime(delaysIn(run, 'pre-stop', 'sigkill'), 1, AT_ONCE)
+  expectOnTime(delaysIn(run, 'grace-period', 'sigkill'), 1, AT_ONCE)
+})
+
+test('kube-proxy learns of a change that follows another only at its next synchronization', () => {
+  const start = clusterWith(
+    'one-node',
+    'kubectl create deployment web --image=nginx:1.27',
+    'kubectl expose deployment web --port=80',
+  )
+  const run = runAfter(start, 'kubectl set image deployment web nginx=nginx:1.28', seconds(20))
+  expectOnTime(delaysIn(run, 'proxy-sync', 'unroute'), 1, AT_ONCE)
+})
+
+test('the scheduler waits for a node without a deadline, and not while it is stopped', () => {
+  const { world } = runAfter(EMPTY, createPod({}, { nodeSelector: { disk: 'ssd' } }), minutes(1))
+  expect(waitsOf(world)).toMatchObject([{ reason: { type: 'node', obstacle: 'selector' }, until: NO_DEADLINE }])
+  const stopped = runAfter(world, { type: 'component/crashed', client: 'kube-scheduler', restartAfter: minutes(9) }, 1)
+  expect(waitsOf(stopped.world)).toEqual([])
+  expect(waitsOf(runAfter(world, 'kubectl label node node-1 disk=ssd', minutes(1)).world)).toEqual([])
+})
+
+test("a heartbeat is due when the node's Lease is next renewed", () => {
+  const [due] = heartbeatsDue(EMPTY)
+  const renewedAfter = (millis: Millis): Millis => heartbeatsDue(runAfter(EMPTY, 'true', millis).world)[0]!.since
+  expect([renewedAfter(due!.until - EMPTY.now - 1), renewedAfter(due!.until - EMPTY.now)]).toEqual([
+    due!.since,
+    due!.until,
+  ])
+})
