@@ -4,7 +4,7 @@ title: { en: Calling db by name, zh-cn: 按名称访问 db }
 file: db.yaml
 cluster:
   images: [{ match: "example.com/db:*", listens: [3306] }]
-clients: [{ label: web, service: db, port: 3306 }]
+clients: [{ label: web, service: db, port: 3306, show: address }]
 settings:
   - name: objects
     label: { en: Objects for db, zh-cn: db 的对象 }
@@ -12,30 +12,12 @@ settings:
     options:
       - label: { en: Deployment only, zh-cn: 只有 Deployment }
       - { label: { en: With a Service, zh-cn: 加上 Service }, value: true }
-readings:
-  services: { resource: services, name: db }
-  address: { resource: services, name: db, path: spec.clusterIP }
+counters:
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
+  actors:
+    - { name: kube-proxy, label: { en: "The node's proxy", zh-cn: 节点上的代理 }, when: { objects: With a Service } }
   code: false
-  picture:
-    name: pipeline
-    pipeline:
-      gates:
-        - { label: DNS, note: { en: knows the names of Services, zh-cn: 知道各个 Service 的名字 } }
-        - label: Service db
-          note: [{ when: { services: 0 }, is: bad, text: { en: does not exist, zh-cn: 不存在 } }, "`{address}`"]
-          shape: service
-        - { label: Pod db, note: "{statuses}", shape: pod }
-      requests:
-        - label: { en: web calls `db`, zh-cn: web 调用 `db` }
-          at:
-            - [{ when: { services: 0 }, is: stop, text: { en: no such name, zh-cn: 没有这个名字 } }, "`{address}`"]
-            - - { when: { client.failing: 1 }, is: wait, text: { en: not forwarding yet, zh-cn: 尚未开始转发 } }
-              - { en: forwards, zh-cn: 转发 }
-            - { en: answers, zh-cn: 响应 }
-          result:
-            - { when: { client.failing: 1 }, is: bad, text: { en: fails, zh-cn: 失败 } }
-            - { is: good, text: { en: connected, zh-cn: 已连接 } }
 narration:
   - when: { objects: Deployment only }
     text:

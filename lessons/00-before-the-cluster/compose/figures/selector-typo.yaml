@@ -11,7 +11,11 @@ settings:
     object: Service/db
     field: spec.selector.app
     options: [db, bd]
-show: { pods: ["label:app"], selector: true, code: false }
+show:
+  actors: [{ name: endpointslice-controller, label: { en: Controller, zh-cn: 控制器 } }]
+  pods: ["label:app"]
+  selector: true
+  code: false
 narration:
   - when: { selector: db }
     text:

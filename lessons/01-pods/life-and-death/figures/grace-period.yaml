@@ -25,23 +25,9 @@ counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
   timeline: false
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet, note: { en: "waits up to {grace} s", zh-cn: "最多等 {grace} 秒" } }
-        - { name: pod, label: { en: Departing Pod, zh-cn: 要离开的 Pod } }
-        - { name: customers, label: { en: Customers, zh-cn: 顾客 } }
-      messages:
-        - { from: kubelet, to: pod, text: { en: "SIGTERM: please finish", zh-cn: SIGTERM：请收尾 }, on: SIGTERM, name: term }
-        - { from: pod, to: kubelet, text: { en: "Finishes in time, and exits", zh-cn: 及时做完并退出 }, on: exited, name: exit }
-        - from: kubelet
-          to: pod
-          text: { en: "Or else, after {grace} s: SIGKILL", zh-cn: "否则 {grace} 秒后：SIGKILL" }
-          on: SIGKILL
-          name: kill
-          bad: true
-        - { from: pod, to: customers, text: { en: Open requests fail, zh-cn: 未完成的请求失败 }, on: failed, bad: true }
+  actors: [kubelet]
+  pods: [open]
+  columns: 2
 narration:
   - when: { after: start }
     text:
@@ -63,12 +49,13 @@ claims:
     steps:
       - choose: { grace: 2 }
       - finish
-      - expect: { failed: ">2", picture.sent: term kill }
+      - expect: { failed: ">2" }
+      - acts: [SIGTERM, SIGKILL]
       - choose: { grace: 3 }
       - finish
       - expect: { failed: ">0" }
   - says: the kubelet did not wait any longer
-    steps: [press: remove, until: { terminating: 0 }, expect: { failed: 0, elapsed: 5..9, picture.sent: term exit }]
+    steps: [press: remove, until: { terminating: 0 }, expect: { failed: 0, elapsed: 5..9 }, acts: [SIGTERM, kills it in 25 s]]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -25,7 +25,12 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { timeline: false, pods: [open, shutdown], code: false }
+show:
+  timeline: false
+  code: false
+  actors: [kubelet]
+  pods: [open]
+  columns: 2
 narration:
   - when: { after: start }
     text:

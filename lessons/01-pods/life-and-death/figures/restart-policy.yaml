@@ -23,7 +23,11 @@ buttons:
 readings:
   exitCode: { name: web, path: "status.containerStatuses[0].state.terminated.exitCode" }
   lastExitCode: { name: web, path: "status.containerStatuses[0].lastState.terminated.exitCode" }
-show: { timeline: false, pods: [ip, restarts], code: false }
+show:
+  timeline: false
+  code: false
+  actors: [kubelet]
+  pods: [ip, restarts]
 narration:
   - when: { after: start }
     text:

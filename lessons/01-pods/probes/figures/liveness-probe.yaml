@@ -24,48 +24,10 @@ buttons:
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
-  code: false
   timeline: false
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: { en: Server, zh-cn: 服务器 }, note: { en: "restarts: {restarts}", zh-cn: "重启 {restarts} 次" } }
-        - { name: service, label: Service, note: { en: "ready Pods: {endpoints}", zh-cn: "{endpoints} 个就绪 Pod" } }
-      messages:
-        - { from: pod, to: pod, text: { en: "Breaks, but keeps running", zh-cn: 坏了，但仍在运行 }, when: { break: 1 }, bad: true }
-        - { from: kubelet, to: pod, text: { en: Readiness check fails, zh-cn: 就绪检查失败 }, on: readinessFailed, bad: true }
-        - from: kubelet
-          to: service
-          text: { en: "Not ready: send it no requests", zh-cn: 未就绪：不要给它发请求 }
-          on: changed
-          object: { where: { "status.conditions[type=Ready].status": "False" } }
-        - from: kubelet
-          to: kubelet
-          text: { en: "No liveness probe, so no restart", zh-cn: 没有存活探针，所以不重启 }
-          when: { ready: 0, restarts: 0 }
-          only: { probe: None }
-          bad: true
-        - from: kubelet
-          to: pod
-          text: { en: Liveness check fails, zh-cn: 存活检查失败 }
-          on: livenessFailed
-          only: { probe: Every 5 seconds }
-          name: fail
-          bad: true
-        - from: kubelet
-          to: pod
-          text: { en: "After three failures, restarts it", zh-cn: 失败三次后重启它 }
-          on: started
-          only: { probe: Every 5 seconds }
-          name: restart
-        - from: kubelet
-          to: service
-          text: { en: Ready again, zh-cn: 恢复就绪 }
-          on: changed
-          object: { where: { "status.conditions[type=Ready].status": "True" } }
-          only: { probe: Every 5 seconds }
+  code: false
+  actors: [kubelet]
+  pods: [restarts]
 narration:
   - when: { after: start }
     text:
@@ -86,7 +48,11 @@ claims:
   - says: nothing restarts it
     steps: [press: break, finish, expect: { restarts: 0, endpoints: 0, statuses: Running }]
   - says: the shop is back in about 15 seconds
-    steps: [choose: { probe: Every 5 seconds }, finish, expect: { restarts: 1, ready: 1, recovery: 11..18, picture.sent: fail restart }]
+    steps:
+      - choose: { probe: Every 5 seconds }
+      - finish
+      - expect: { restarts: 1, ready: 1, recovery: 11..18 }
+      - acts: ["liveness fails, 1 of 3", "liveness fails, 2 of 3", "liveness fails, 3 of 3", "liveness failed: restarts web"]
 ---
 apiVersion: v1
 kind: Pod

@@ -18,7 +18,11 @@ settings:
       - { label: { en: 5 seconds, zh-cn: 5 秒 }, value: "example.com/shop:small" }
       - { label: { en: 20 seconds, zh-cn: 20 秒 }, value: "example.com/shop:large" }
     restart: true
-show: { board: false, lanes: 1, code: false }
+show:
+  timeline: false
+  code: false
+  actors: [{ name: kubelet, acts: [start, probe, probe-fail, probe-pass, sigterm, restart, restart-back-off] }]
+  pods: [restarts]
 narration:
   - when: { ready: 1 }
     speed: 10
@@ -37,7 +41,7 @@ claims:
   - says: so it keeps running
     steps: [finish, expect: { restarts: 0, ready: 1 }]
   - says: never serves a single request
-    steps: [choose: { load: 20 seconds }, finish, expect: { restarts: ">1", served: 0 }]
+    steps: [choose: { load: 20 seconds }, finish, expect: { restarts: ">1", served: 0 }, acts: [3 of 3, "liveness failed: restarts web"]]
 ---
 apiVersion: v1
 kind: Pod

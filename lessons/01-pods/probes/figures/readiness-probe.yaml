@@ -24,7 +24,12 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { timeline: false, pods: [served, probes], code: false }
+show:
+  timeline: false
+  code: false
+  actors: [{ name: kubelet, acts: [start, find-unready, probe, probe-pass] }]
+  pods: [served]
+  columns: 2
 narration:
   - when: { pods: 1 }
     text:
@@ -45,7 +50,7 @@ claims:
   - says: about half of the requests fail for ten seconds
     steps: [press: add, finish, expect: { failed: 12..28, recovery: 9..12 }]
   - says: the Service sends it no requests
-    steps: [choose: { probe: Every second }, finish, expect: { failed: 0, ready: 2 }]
+    steps: [choose: { probe: Every second }, finish, expect: { failed: 0, ready: 2 }, acts: [not ready yet, readiness passes]]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -21,30 +21,10 @@ settings:
         value: { httpGet: { port: 80 }, periodSeconds: 5, failureThreshold: 60 }
     restart: true
 show:
-  code: false
   timeline: false
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: { en: Server, zh-cn: 服务器 }, note: { en: loads for 20 s, zh-cn: 需要加载 20 秒 } }
-        - { name: customers, label: { en: Customers, zh-cn: 顾客 } }
-      messages:
-        - { from: kubelet, to: pod, text: { en: "Starts it, and it begins to load", zh-cn: 启动它，它开始加载 }, on: started }
-        - from: kubelet
-          to: pod
-          text: { en: "Startup check: no answer yet", zh-cn: 启动检查：还没有响应 }
-          on: startupFailed
-          bad: true
-        - from: kubelet
-          to: pod
-          text: { en: "Kills it if it needs more than {probe}", zh-cn: "超过 {probe} 就杀掉它" }
-          on: SIGTERM
-          bad: true
-        - { from: pod, to: kubelet, text: { en: Passes the startup check, zh-cn: 通过启动检查 }, on: startupPassed }
-        - { from: kubelet, to: pod, text: { en: Only now do liveness checks begin, zh-cn: 这时才开始存活检查 }, on: livenessPassed }
-        - { from: pod, to: customers, text: { en: Serves requests, zh-cn: 处理请求 }, on: served }
+  code: false
+  actors: [{ name: kubelet, acts: [start, probe, probe-fail, probe-pass, sigterm, restart, restart-back-off] }]
+  pods: [restarts]
 narration:
   - when: { ready: 1 }
     speed: 8
@@ -60,12 +40,13 @@ narration:
       zh-cn: 十秒不够用。启动探针的尝试次数用完后，kubelet 就会重启容器。
 claims:
   - says: Ten seconds are too few
-    steps: [finish, expect: { restarts: ">1", served: 0 }]
+    steps: [finish, expect: { restarts: ">1", served: 0 }, acts: [2 of 2, "startup probe failed: restarts web"]]
   - says: the shop opens just as soon
     steps:
       - choose: { probe: 60 s }
       - finish
       - expect: { restarts: 0, untilReady: 24..27 }
+      - acts: [2 of 12, startup passes, liveness passes]
       - choose: { probe: 300 s }
       - finish
       - expect: { restarts: 0, untilReady: 24..27 }

@@ -18,7 +18,11 @@ settings:
     restart: true
 readings:
   reason: { name: web, path: "status.containerStatuses[0].lastState.terminated.reason" }
-show: { timeline: false, pods: [memory, restarts], code: false }
+show:
+  timeline: false
+  code: false
+  actors: [kubelet]
+  pods: [memory, restarts]
 narration:
   - when: { limit: [128Mi, 192Mi] }
     text:
@@ -33,7 +37,7 @@ claims:
   - says: At 192Mi, the kernel kills the server
     steps: [choose: { limit: 192Mi }, finish, expect: { reason: OOMKilled, served: 0 }]
   - says: each time it starts
-    steps: [choose: { limit: 128Mi }, finish, expect: { reason: OOMKilled, restarts: ">1" }]
+    steps: [choose: { limit: 128Mi }, finish, expect: { reason: OOMKilled, restarts: ">1" }, acts: [ran out of memory, backs off]]
 ---
 apiVersion: v1
 kind: Pod

@@ -11,7 +11,12 @@ settings:
     options: [100m, 250m, 400m, 500m, 800m, 1000m, 2000m]
     slider: true
     restart: true
-show: { nodes: [cpu], pending: true, columns: 4, code: false }
+show:
+  actors: [scheduler]
+  nodes: [cpu]
+  pending: true
+  columns: 4
+  code: false
 narration:
   - when: { pending: 0 }
     text:
@@ -28,7 +33,7 @@ claims:
   - says: At 400m, all four fit
     steps: [choose: { request: 400m }, expect: { ready: 4 }]
   - says: At 500m, the fourth stays Pending
-    steps: [choose: { request: 500m }, expect: { ready: 3, pending: 1, event: "*Insufficient cpu*" }]
+    steps: [choose: { request: 500m }, expect: { ready: 3, pending: 1, event: "*Insufficient cpu*" }, acts: [too little CPU left]]
   - says: Not even one Pod fits
     steps: [choose: { request: 2000m }, expect: { pending: 4 }]
 ---

@@ -11,7 +11,13 @@ buttons:
       steps: [kubectl label pod -l app=debug app=web --overwrite]
 readings:
   matching: { labels: { app: web }, where: { metadata.deletionTimestamp: absent } }
-show: { pods: [label:app], selector: true, code: false }
+show:
+  records: [[deployments]]
+  actors: [{ name: replicaset-controller, label: { en: Controller, zh-cn: 控制器 } }]
+  pods: [label:app]
+  selector: true
+  columns: 3
+  code: false
 narration:
   - when: { relabel: 1 }
     text:
@@ -26,9 +32,9 @@ narration:
       zh-cn: Deployment 需要两个带 `app=web` 的 Pod，现在正好有两个。
 claims:
   - says: A new one takes its place
-    steps: [press: relabel, wait: 4s, expect: { ready: 3, matching: 2, endpoints: 2, failed: 0 }]
+    steps: [press: relabel, wait: 4s, expect: { ready: 3, matching: 2, endpoints: 2, failed: 0 }, acts: ["had 1, wants 2"]]
   - says: the controller deleted one
-    steps: [press: relabel, wait: 4s, press: relabel, wait: 4s, expect: { pods: 2, matching: 2 }]
+    steps: [press: relabel, wait: 4s, press: relabel, wait: 4s, expect: { pods: 2, matching: 2 }, acts: [adopts, "had 3, wants 2"]]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -21,28 +21,9 @@ settings:
 readings:
   desired: { resource: deployments.apps, name: web, path: spec.replicas }
 show:
-  picture:
-    name: control-loop
-    control-loop:
-      controller: { en: ReplicaSet controller, zh-cn: ReplicaSet 控制器 }
-      downIf: { controller: Stopped }
-      desired: { label: "`spec.replicas`", value: { en: "Pods: {desired}", zh-cn: "{desired} 个 Pod" } }
-      actual:
-        label: { en: counted now, zh-cn: 现在数到的 }
-        value: { en: "Pods: {pods}", zh-cn: "{pods} 个 Pod" }
-        badIf: { pods: <desired }
-      rules:
-        - if: { en: Too few Pods, zh-cn: Pod 太少 }
-          action: { en: Create a Pod, zh-cn: 创建一个 Pod }
-          when: { pods: <desired }
-          on: created
-        - if: { en: Too many Pods, zh-cn: Pod 太多 }
-          action: { en: Delete a Pod, zh-cn: 删除一个 Pod }
-          when: { pods: ">desired" }
-          on: deleted
-        - if: { en: The numbers match, zh-cn: 数量一致 }
-          action: { en: Do nothing, zh-cn: 什么也不做 }
-          when: { pods: ">=desired", desired: ">=pods" }
+  records: [[deployments]]
+  actors: [replicaset-controller]
+  columns: 5
   code: false
 narration:
   - when: { controller: Stopped }
@@ -62,7 +43,8 @@ claims:
       - wait: 5s
       - choose: { controller: Running }
       - wait: 6s
-      - expect: { pods: 1, mostPods: 3, picture.actions: 0/2/0 }
+      - expect: { pods: 1, mostPods: 3 }
+      - acts: ["had 3, wants 1: deletes web * and web"]
 ---
 apiVersion: apps/v1
 kind: Deployment

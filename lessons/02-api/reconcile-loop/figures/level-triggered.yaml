@@ -17,9 +17,11 @@ buttons:
 readings:
   desired: { resource: deployments.apps, name: web, path: spec.replicas }
 show:
-  board: false
-  chart: [{ measure: pods, label: { en: Pods, zh-cn: Pod 数量 }, max: 6, line: desired }]
+  records: [[deployments]]
+  actors: [replicaset-controller]
+  columns: 4
   code: false
+  timeline: false
 narration:
   - when: { controller: Stopped, pods: <desired }
     text:

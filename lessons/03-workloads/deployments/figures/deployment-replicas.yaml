@@ -20,7 +20,12 @@ buttons:
     onPods: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { timeline: false, columns: 5, code: false }
+show:
+  timeline: false
+  code: false
+  records: [[deployments]]
+  actors: [{ name: replicaset-controller, label: { en: Controller, zh-cn: 控制器 } }]
+  columns: 5
 narration:
   - when: { ready: 0 }
     text:

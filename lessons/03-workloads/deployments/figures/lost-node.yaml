@@ -14,9 +14,12 @@ buttons:
     steps: [powerOff: node-1]
     restart: true
     undo: { label: { en: Power it on, zh-cn: 重新开机 }, steps: [powerOn: all] }
-counters:
-  - { measure: elapsed, label: { en: since the change, zh-cn: （自上次操作起） }, unit: { en: s, zh-cn: 秒 } }
-show: { timeline: false, columns: 2 }
+show:
+  timeline: false
+  code: false
+  records: [[deployments], [pods], [nodes]]
+  actors: [node-controller, replicaset-controller]
+  columns: 2
 narration:
   - when: { after: start }
     text:
@@ -34,16 +37,16 @@ narration:
       zh-cn: 节点及时恢复，因此保留了它的 Pod。
   - when: { nodesNotReady: 0 }
     text:
-      en: The control plane has not noticed yet, so a third of the requests still go to the lost Pod.
-      zh-cn: 控制平面还没有察觉，三分之一的请求仍被发往失联的 Pod。
+      en: Nobody has noticed yet, so a third of the requests still go to the lost Pod.
+      zh-cn: 还没有谁察觉，三分之一的请求仍被发往失联的 Pod。
   - when: { terminating: 0 }
     speed: 45
     text:
-      en: The node is NotReady, and gets no requests. Its Pod is not replaced, because the node might return.
-      zh-cn: 节点变为未就绪（NotReady），不再收到请求。它的 Pod 还不会被替换，因为节点有可能恢复。
+      en: The node gets no requests. It might return, so its Pod is not replaced yet.
+      zh-cn: 节点不再收到请求。它有可能恢复，所以 Pod 暂不替换。
   - text:
-      en: After five more minutes, the Pod is evicted and replaced. It stays Terminating until its kubelet confirms.
-      zh-cn: 又过了五分钟，Pod 被驱逐并替换。在 kubelet 确认之前，它一直处于 Terminating 状态。
+      en: The evicted Pod is replaced. It stays Terminating until its kubelet confirms.
+      zh-cn: 被驱逐的 Pod 已被替换。kubelet 确认之前，它一直显示正在终止。
 claims:
   - says: After about 50 seconds
     steps:
@@ -53,6 +56,7 @@ claims:
       - until: { terminating: 1 }
       - expect: { elapsed: 340..365 }
       - until: { ready: 3 }
+      - acts: [hears nothing from node-1, marks it not ready, waits for the node, evicts (deletes), "had 2, wants 3"]
       - press: power
       - wait: 1m
       - expect: { placement: "0/*", terminating: 0, ready: 3 }

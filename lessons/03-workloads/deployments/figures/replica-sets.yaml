@@ -5,7 +5,6 @@ cluster:
   images: [{ match: "example.com/shop:*", startup: 2s }]
 warmUp: 6s
 duration: 14s
-prepare: [kubectl get deployment web]
 buttons:
   - name: scale
     label: { en: Scale the Deployment, zh-cn: 扩容 Deployment }
@@ -23,7 +22,11 @@ readings:
   sets: { resource: replicasets.apps }
   emptySets: { resource: replicasets.apps, where: { spec.replicas: 0 } }
 show:
-  picture: { name: owners, options: { resource: "Deployment,ReplicaSet,Pod" }, height: 250 }
+  records: [[deployments], [replicasets]]
+  actors: [deployment-controller, replicaset-controller]
+  pods: [version]
+  columns: 4
+  code: false
 narration:
   - when: { after: start }
     text:
@@ -44,9 +47,9 @@ claims:
   - says: the same ReplicaSet adds a Pod
     steps: [press: scale, finish, expect: { sets: 1, ready: 3 }]
   - says: its controller sets the ReplicaSet back
-    steps: [press: bypass, finish, expect: { sets: 1, pods: 2 }]
+    steps: [press: bypass, finish, expect: { sets: 1, pods: 2 }, acts: ["Deployment wants 2: shrinks shop:1 to 2"]]
   - says: A new template gets a new ReplicaSet
-    steps: [press: release, finish, expect: { sets: 2, emptySets: 1, ready: 2, versions: 1 }]
+    steps: [press: release, finish, expect: { sets: 2, emptySets: 1, ready: 2, versions: 1 }, acts: [new template, shrinks shop:1 to 0]]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -30,7 +30,14 @@ buttons:
       steps: [kubectl rollout undo deploy/web]
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { timeline: false, pods: [version], columns: 4, code: false }
+show:
+  timeline: false
+  code: false
+  records: [[replicasets]]
+  actors:
+    - deployment-controller
+    - { name: kubelet, acts: [find-unready, probe] }
+  columns: 4
 narration:
   - when: { after: start }
     text:

@@ -22,41 +22,17 @@ buttons:
     label: { en: Release version 2, zh-cn: 发布版本 2 }
     steps: [kubectl set image deploy/web web=example.com/shop:2]
     restart: true
+counters:
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
-  code: false
   timeline: false
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: api, label: { en: API server, zh-cn: API 服务器 } }
-        - { name: kubelet, label: kubelet }
-        - { name: pod, label: { en: Old Pod, zh-cn: 旧 Pod } }
-        - { name: proxy, label: { en: Node's rules, zh-cn: 转发规则 } }
-      messages:
-        - { from: api, to: kubelet, text: { en: The old Pod is deleted, zh-cn: 旧 Pod 被删除 }, on: deleted, name: delete }
-        - from: kubelet
-          to: kubelet
-          text: { en: "`preStop`: waits 2 s", zh-cn: "`preStop`：等 2 秒" }
-          on: preStop
-          only: { pause: 2 seconds }
-        - from: kubelet
-          to: pod
-          text: { en: "SIGTERM: the server exits", zh-cn: SIGTERM：服务器退出 }
-          on: SIGTERM
-          name: term
-        - from: proxy
-          to: pod
-          text: { en: "Requests still arrive, and fail", zh-cn: 请求仍被送来，于是失败 }
-          on: failed
-          name: fail
-          only: { pause: None }
-          bad: true
-        - from: api
-          to: proxy
-          text: { en: "The news arrives: stop using this Pod", zh-cn: 消息到达：不要再用这个 Pod }
-          on: ruleRemoved
-          name: rules
+  code: false
+  actors:
+    - { name: endpointslice-controller, label: { en: Controller, zh-cn: 控制器 } }
+    - kube-proxy
+    - { name: kubelet, acts: [start, pre-stop, sigterm] }
+  pods: [version]
+  columns: 2
 narration:
   - when: { after: start }
     text:
@@ -79,9 +55,17 @@ narration:
       zh-cn: 请留意旧 Pod 退出那一刻的请求。
 claims:
   - says: a few requests fail as the old Pod leaves
-    steps: [press: release, finish, expect: { failed: 2..12, fewestReady: 1, picture.sent: delete term fail rules }]
+    steps:
+      - press: release
+      - finish
+      - expect: { failed: 2..12, fewestReady: 1 }
+      - acts: [tells web A to stop, learns about web A, stops sending to web A]
   - says: no request failed
-    steps: [choose: { pause: 2 seconds }, finish, expect: { failed: 0, versions: 1, picture.sent: delete rules term }]
+    steps:
+      - choose: { pause: 2 seconds }
+      - finish
+      - expect: { failed: 0, versions: 1 }
+      - acts: [takes web A off the list, stops sending to web A, tells web A to stop]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -30,7 +30,13 @@ counters:
   - { measure: untilReady, label: { en: to update, zh-cn: 更新耗时 }, unit: { en: s, zh-cn: 秒 } }
   - { measure: mostPods, label: { en: most Pods (not terminating), zh-cn: Pod 最多时（不含终止中） } }
   - { measure: fewestReady, label: { en: fewest ready, zh-cn: 就绪最少时 }, badIf: <4 }
-show: { board: false, lanes: 8, results: true, code: false }
+show:
+  code: false
+  records: [[replicasets]]
+  actors: [deployment-controller]
+  rows: 2
+  columns: 5
+  results: true
 narration:
   - when: { after: start }
     text:

@@ -22,7 +22,15 @@ buttons:
     label: { en: Release version 2, zh-cn: 发布版本 2 }
     steps: [kubectl set image deploy/web web=example.com/shop:2]
     restart: true
-show: { board: false, lanes: 6 }
+counters:
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
+show:
+  timeline: false
+  code: false
+  records: [[replicasets]]
+  actors: [deployment-controller]
+  pods: [version]
+  columns: 5
 narration:
   - when: { after: start }
     text:

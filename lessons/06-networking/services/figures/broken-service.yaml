@@ -14,29 +14,14 @@ settings:
     field: spec.ports[0].targetPort
     options: [8080, 80]
 readings:
-  wanted: { resource: services, name: web, path: spec.selector.app }
   port: { resource: services, name: web, path: "spec.ports[0].targetPort" }
 show:
+  records: [[endpointslices]]
+  actors: [endpointslice-controller]
+  pods: [label:app, ports]
+  selector: true
+  columns: 2
   code: false
-  picture:
-    name: pipeline
-    pipeline:
-      gates:
-        - { label: Service web, shape: service, note: "`selector: app={wanted}`\n`targetPort: {port}`" }
-        - { label: { en: "Does the label match?", zh-cn: 标签匹配吗？ }, note: { en: "The Pods have `app=web`", zh-cn: "Pod 带有 `app=web`" }, within: { en: The two Pods, zh-cn: 两个 Pod } }
-        - { label: { en: "Does the port match?", zh-cn: 端口匹配吗？ }, note: { en: "nginx listens on `80`", zh-cn: "nginx 监听 `80`" }, within: { en: The two Pods, zh-cn: 两个 Pod } }
-      requests:
-        - label: { en: Client, zh-cn: 客户端 }
-          note: "`web:80`"
-          at:
-            - []
-            - - { when: { endpoints: 0 }, is: stop, text: { en: "`app={wanted}` finds no endpoint", zh-cn: "`app={wanted}` 找不到端点" } }
-              - { en: "`app={wanted}` finds {endpoints} endpoints", zh-cn: "`app={wanted}` 找到 {endpoints} 个端点" }
-            - - { when: { port: 80 }, text: { en: "Port {port} is open", zh-cn: "端口 {port} 是开放的" } }
-              - { is: stop, text: { en: "Nothing listens on {port}", zh-cn: "没有进程监听 {port}" } }
-          result:
-            - { when: { client.failing: 1 }, is: bad, text: { en: Refused, zh-cn: 被拒绝 } }
-            - { is: good, text: { en: Connected, zh-cn: 已连接 } }
 narration:
   - when: { selector: app=shop }
     text:
@@ -59,7 +44,7 @@ claims:
       - expect: { endpoints: 2, client.response: refused }
       - choose: { targetPort: 80 }
       - wait: 2s
-      - expect: { client.failing: 0, picture.passed: 3 }
+      - expect: { client.failing: 0, endpoints: 2, port: 80 }
 ---
 apiVersion: apps/v1
 kind: Deployment

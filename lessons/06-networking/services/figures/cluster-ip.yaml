@@ -10,7 +10,12 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { timeline: false, pods: [ip], code: false }
+show:
+  timeline: false
+  code: false
+  actors: [{ name: endpointslice-controller, label: { en: Controller, zh-cn: 控制器 } }]
+  pods: [ip]
+  columns: 2
 narration:
   - when: { after: replace }
     text:

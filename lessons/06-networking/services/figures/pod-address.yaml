@@ -12,7 +12,12 @@ buttons:
     steps: [kubectl rollout restart deployment web]
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { timeline: false, pods: [ip, restarts], code: false }
+show:
+  timeline: false
+  code: false
+  actors: [{ name: kubelet, acts: [start, notice-exit, restart, restart-back-off, sigterm] }]
+  pods: [ip]
+  columns: 2
 narration:
   - when: { after: crash, replace: 1 }
     text:

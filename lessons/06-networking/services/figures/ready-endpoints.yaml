@@ -11,41 +11,16 @@ buttons:
       label: { en: Repair web-2, zh-cn: 修复 web-2 }
       steps: [kubectl exec web-2 -- mv lost index.html]
 readings:
-  firstReady: { name: web-1, path: "status.conditions[type=Ready].status" }
-  secondReady: { name: web-2, path: "status.conditions[type=Ready].status" }
   firstListed: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: web }, path: "endpoints[targetRef.name=web-1].conditions.ready" }
   secondListed: { resource: endpointslices.discovery.k8s.io, labels: { kubernetes.io/service-name: web }, path: "endpoints[targetRef.name=web-2].conditions.ready" }
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
-  code: false
   timeline: false
-  picture:
-    name: pipeline
-    pipeline:
-      gates:
-        - { label: Service web, shape: service, note: { en: "selects `app=web`", zh-cn: "选择 `app=web`" } }
-        - { label: { en: Readiness probe, zh-cn: 就绪探针 }, note: { en: Three failures in a row make a Pod not ready, zh-cn: 连续失败三次，Pod 就变为未就绪 } }
-        - { label: EndpointSlice, note: { en: marks each Pod as ready or not, zh-cn: 标明每个 Pod 是否就绪 } }
-      requests:
-        - label: Pod web-1
-          at:
-            - "`app=web`"
-            - [{ when: { firstReady: "False" }, is: stop, text: { en: Not ready, zh-cn: 未就绪 } }, { en: Ready, zh-cn: 就绪 }]
-            - "`ready: {firstListed}`"
-          result: { when: { firstListed: "true" }, is: good, text: { en: Gets requests, zh-cn: 收到请求 } }
-        - label: Pod web-2
-          note: { when: { break: 1 }, is: bad, text: { en: broken, zh-cn: 已损坏 } }
-          at:
-            - "`app=web`"
-            - - { when: { secondReady: "False" }, is: stop, text: { en: Not ready, zh-cn: 未就绪 } }
-              - { when: { break: 1 }, text: { en: "Failing, but still ready", zh-cn: 探测失败，但仍算就绪 } }
-              - { en: Ready, zh-cn: 就绪 }
-            - "`ready: {secondListed}`"
-          result:
-            - { when: { secondListed: "false" }, text: { en: Gets no requests, zh-cn: 收不到请求 } }
-            - { when: { break: 1 }, is: bad, text: { en: Its requests fail, zh-cn: 请求失败 } }
-            - { is: good, text: { en: Gets requests, zh-cn: 收到请求 } }
+  code: false
+  records: [[endpointslices]]
+  actors: [endpointslice-controller, kubelet]
+  columns: 2
 narration:
   - when: { break: 1, endpoints: 2 }
     text:
@@ -60,9 +35,19 @@ narration:
       zh-cn: 两个 Pod 都已就绪，共同分担请求。
 claims:
   - says: Some requests fail until the third failed probe
-    steps: [press: break, finish, expect: { failed: ">2", downtime: "<3.5", endpoints: 1, client.failing: 0, picture.passed: 3/1 }]
+    steps:
+      - press: break
+      - finish
+      - expect: { failed: ">2", downtime: "<3.5", endpoints: 1, client.failing: 0, firstListed: "true", secondListed: "false" }
+      - acts: [2 of 3, 3 of 3, web-2 is not ready]
   - says: One successful probe brings it back
-    steps: [press: break, wait: 4s, press: break, wait: 1500ms, expect: { endpoints: 2, failed: 0, picture.passed: 3/3 }]
+    steps:
+      - press: break
+      - wait: 4s
+      - press: break
+      - wait: 1500ms
+      - expect: { endpoints: 2, failed: 0, firstListed: "true", secondListed: "true" }
+      - acts: [readiness passes, adds web-2 to the list]
 ---
 apiVersion: v1
 kind: Pod

@@ -24,45 +24,12 @@ readings:
   phase: { resource: persistentvolumeclaims, name: orders, path: status.phase }
 show:
   code: false
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: pod, label: Pod, note: { en: needs zone-b, zh-cn: 需要 zone-b } }
-        - { name: scheduler, label: { en: Scheduler, zh-cn: 调度器 } }
-        - { name: claim, label: PVC, note: "{phase}" }
-        - { name: driver, label: { en: Provisioner, zh-cn: 制备器 } }
-      messages:
-        - from: driver
-          to: claim
-          text: { en: "Creates the disk at once, in {zone}", zh-cn: "立即在 {zone} 创建磁盘" }
-          when: { phase: Bound }
-          only: { mode: Immediate }
-        - { from: pod, to: scheduler, text: { en: Needs a node, zh-cn: 需要一个节点 }, on: created }
-        - from: scheduler
-          to: pod
-          text: { en: No node suits both Pod and disk, zh-cn: 没有节点同时适合 Pod 和磁盘 }
-          when: { pending: 1 }
-          only: { mode: Immediate }
-          bad: true
-        - from: scheduler
-          to: claim
-          text: { en: "Picks the node first: {value}", zh-cn: "先选定节点：{value}" }
-          on: changed
-          object: { resource: persistentvolumeclaims, path: 'metadata.annotations["volume.kubernetes.io/selected-node"]' }
-          only: { mode: WaitForFirstConsumer }
-        - from: driver
-          to: claim
-          text: { en: Creates the disk in that node's zone, zh-cn: 在该节点的可用区创建磁盘 }
-          on: created
-          object: { resource: persistentvolumes }
-          only: { mode: WaitForFirstConsumer }
-        - from: scheduler
-          to: pod
-          text: { en: Assigns it to that node, zh-cn: 把它分配到该节点 }
-          on: changed
-          object: { path: spec.nodeName }
-          only: { mode: WaitForFirstConsumer }
+  actors:
+    - scheduler
+    - { name: provisioner, acts: [create] }
+  nodes: [zone, disks]
+  pending: true
+  columns: 1
 narration:
   - when: { pods: 0, mode: Immediate }
     text:
@@ -97,6 +64,7 @@ claims:
       - press: create
       - finish
       - expect: { ready: 1, placement: 0/1, phase: Bound }
+      - acts: [chooses node-2 first, creates a PV, chooses node-2 for]
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

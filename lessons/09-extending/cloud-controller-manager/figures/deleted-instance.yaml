@@ -8,7 +8,7 @@ clients:
   - { label: { en: Customers, zh-cn: 顾客 }, service: web }
 settings:
   - name: ccm
-    label: { en: Cloud controller manager (CCM), zh-cn: 云控制器管理器（CCM） }
+    label: CCM
     restart: true
     options:
       - label: { en: Stopped, zh-cn: 已停止 }
@@ -21,33 +21,15 @@ buttons:
     restart: true
 readings:
   nodeObjects: { resource: nodes }
-counters:
-  - { measure: nodeObjects, label: { en: Node objects, zh-cn: 个 Node 对象 } }
-  - { measure: downtime, label: { en: without a shop, zh-cn: 关门时间 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
 show:
   timeline: false
   code: false
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: cloud, label: { en: Cloud, zh-cn: 云平台 } }
-        - { name: ccm, label: CCM, downIf: { ccm: Stopped } }
-        - { name: api, label: { en: API server, zh-cn: API 服务器 } }
-        - { name: controllers, label: { en: Controller manager, zh-cn: 控制器管理器 } }
-      messages:
-        - { from: cloud, to: cloud, text: { en: The instance is deleted, zh-cn: 实例被删除 }, when: { delete: 1 }, bad: true }
-        - from: controllers
-          to: api
-          text: { en: "No heartbeat: the Node is not ready", zh-cn: 没有心跳：Node 未就绪 }
-          on: changed
-          bad: true
-          object: { resource: nodes, where: { "status.conditions[type=Ready].status": Unknown } }
-        - { from: cloud, to: ccm, text: { en: The instance no longer exists, zh-cn: 实例已不存在 }, on: deleted, object: { resource: nodes } }
-        - { from: ccm, to: api, text: { en: Delete the Node, zh-cn: 删除 Node }, on: deleted, object: { resource: nodes } }
-        - { from: controllers, to: api, text: { en: "After 5 minutes, evict the Pod", zh-cn: 5 分钟后驱逐 Pod }, on: deleted, only: { ccm: Stopped } }
-        - { from: controllers, to: api, text: { en: Delete the Pod of the deleted Node, zh-cn: 删除该 Node 上的 Pod }, on: deleted, only: { ccm: Running } }
-        - { from: controllers, to: api, text: { en: Create a new Pod, zh-cn: 创建新的 Pod }, on: created }
+  records: [[pods], [nodes]]
+  actors:
+    - node-controller
+    - { name: cloud-controller-manager, label: CCM, downIf: { ccm: Stopped } }
+    - { name: pod-garbage-collector, acts: [evict] }
+  columns: 1
 narration:
   - when: { client.failing: 0, nodeObjects: 2 }
     text:
@@ -72,7 +54,7 @@ claims:
   - says: the shop is shut for more than five minutes
     steps: [press: delete, finish, expect: { downtime: ">300", nodeObjects: 3, client.failing: 0 }]
   - says: the shop is back in less than half the time
-    steps: [choose: { ccm: Running }, press: delete, finish, expect: { downtime: 30..160, nodeObjects: 2, client.failing: 0 }]
+    steps: [choose: { ccm: Running }, press: delete, finish, expect: { downtime: 30..160, nodeObjects: 2, client.failing: 0 }, acts: [the instance is gone, its node is gone]]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -24,24 +24,14 @@ counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
   timeline: false
-  only: app=db
   code: false
-  picture:
-    name: sequence
-    sequence:
-      actors:
-        - { name: kubelet, label: kubelet, note: node-1, downIf: { fault: [Its kubelet, Power] } }
-        - { name: api, label: { en: API server, zh-cn: API 服务器 }, note: "Ready: {condition}" }
-        - { name: controller, label: { en: Node controller, zh-cn: 节点控制器 } }
-      messages:
-        - name: heartbeat
-          from: kubelet
-          to: api
-          text: { en: A heartbeat every 10 s, zh-cn: 每 10 秒一次心跳 }
-          on: heartbeat
-          object: { resource: nodes, name: node-1 }
-        - { from: kubelet, to: api, text: { en: "I have a problem: `Ready=False`", zh-cn: "我出了问题：`Ready=False`" }, when: { condition: "False" }, bad: true }
-        - { from: controller, to: api, text: { en: "No heartbeats arrive: `Ready=Unknown`", zh-cn: "收不到心跳：`Ready=Unknown`" }, when: { condition: Unknown }, bad: true }
+  only: app=db
+  records: [[nodes]]
+  actors:
+    - { name: node-controller, acts: [heartbeat, mark-silent] }
+    - { name: kubelet, acts: [next-heartbeat, mark-not-ready] }
+  nodes: [condition]
+  columns: 1
 narration:
   - when: { condition: "False" }
     text: { en: The kubelet itself reports that something is wrong., zh-cn: kubelet 自己报告说出了问题。 }
@@ -52,11 +42,11 @@ narration:
   - text: { en: The condition still shows the last report., zh-cn: 状况显示的还是上一次的报告。 }
 claims:
   - says: The kubelet sends a heartbeat every ten seconds
-    steps: [wait: 11s, expect: { condition: "True", picture.sent: heartbeat }]
+    steps: [wait: 11s, expect: { condition: "True" }, acts: [sends its next heartbeat]]
   - says: The kubelet itself reports that something is wrong
     steps: [choose: { fault: Its network configuration }, until: { condition: "False" }, expect: { elapsed: "<20" }]
   - says: A stopped kubelet cannot say anything
-    steps: [choose: { fault: Its kubelet }, finish, expect: { condition: Unknown, client.failing: 0, picture.sent: "" }]
+    steps: [choose: { fault: Its kubelet }, finish, expect: { condition: Unknown, client.failing: 0 }, acts: [heard nothing from node-1]]
   - says: A power cut leads to exactly the same
     steps: [choose: { fault: Power }, finish, expect: { condition: Unknown, client.failing: 1 }]
 ---

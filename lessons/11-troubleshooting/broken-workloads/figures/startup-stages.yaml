@@ -7,47 +7,34 @@ speed: 4
 settings:
   - name: fault
     label: { en: Fault, zh-cn: 故障 }
-    restart: true
+    object: Deployment/web
+    field: spec.template.spec
     options:
       - label: { en: None, zh-cn: 无 }
+        value: { serviceAccountName: default, containers: [{ name: web, image: "nginx:1.27" }] }
       - label: ServiceAccount
-        steps: [kubectl set serviceaccount deployment web missing]
+        value: { serviceAccountName: missing, containers: [{ name: web, image: "nginx:1.27" }] }
       - label: { en: Selector, zh-cn: 节点选择 }
-        steps: ['kubectl patch deployment web -p ''{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}''']
+        value: { serviceAccountName: default, nodeSelector: { disk: ssd }, containers: [{ name: web, image: "nginx:1.27" }] }
       - label: { en: Image, zh-cn: 镜像 }
-        steps: [kubectl set image deployment web web=ngnix]
+        value: { serviceAccountName: default, containers: [{ name: web, image: ngnix }] }
       - label: { en: Command, zh-cn: 命令 }
-        steps: ['kubectl patch deployment web -p ''{"spec":{"template":{"spec":{"containers":[{"name":"web","command":["sh","-c","exit 1"]}]}}}}''']
+        value: { serviceAccountName: default, containers: [{ name: web, image: "nginx:1.27", command: [sh, -c, exit 1] }] }
       - label: { en: Probe, zh-cn: 探针 }
-        steps: ['kubectl patch deployment web -p ''{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":{"httpGet":{"port":8080}}}]}}}}''']
-readings:
-  node: { path: spec.nodeName }
-  image: { path: "spec.containers[0].image" }
+        value:
+          serviceAccountName: default
+          containers: [{ name: web, image: "nginx:1.27", readinessProbe: { httpGet: { port: 8080 } } }]
 show:
   only: app=web
   code: false
-  picture:
-    name: pipeline
-    pipeline:
-      gates:
-        - { label: { en: Create, zh-cn: 创建 }, note: { en: API server, zh-cn: API 服务器 }, within: { en: Control plane, zh-cn: 控制平面 } }
-        - { label: { en: Schedule, zh-cn: 调度 }, note: { en: scheduler, zh-cn: 调度器 }, within: { en: Control plane, zh-cn: 控制平面 } }
-        - { label: { en: Start, zh-cn: 启动 }, note: kubelet, within: { en: Node, zh-cn: 节点 } }
-        - { label: { en: Keep running, zh-cn: 保持运行 }, note: { en: the program, zh-cn: 程序 }, within: { en: Node, zh-cn: 节点 } }
-        - { label: { en: Pass the probe, zh-cn: 通过探针 }, note: kubelet, within: { en: Node, zh-cn: 节点 } }
-      requests:
-        - label: Pod
-          at:
-            - - { when: { terminating: ">0" }, is: wait, text: { en: The old Pod stops, zh-cn: 旧 Pod 正在停止 } }
-              - { when: { pods: 0 }, is: stop, text: { en: There is no Pod, zh-cn: 没有 Pod } }
-              - { en: Stored, zh-cn: 已保存 }
-            - [{ when: { pending: 1 }, is: stop, text: { en: "Pending: no node fits", zh-cn: Pending：没有合适的节点 } }, "{node}"]
-            - - { when: { statuses: "*Pull*" }, is: stop, text: { en: "Cannot pull `{image}`", zh-cn: "无法拉取 `{image}`" } }
-              - { when: { statuses: ["*Creating*", Pending] }, is: wait }
-              - "`{image}`"
-            - [{ when: { statuses: ["*Error*", "*CrashLoop*"] }, is: stop, text: { en: "It exits. Restarts: {restarts}", zh-cn: "程序退出，已重启 {restarts} 次" } }, Running]
-            - { when: { ready: 0 }, is: stop, text: { en: The probe fails, zh-cn: 探针失败 } }
-          result: [{ when: { ready: 1 }, is: good, text: { en: Ready, zh-cn: 就绪 } }, { is: bad, text: { en: Not ready, zh-cn: 未就绪 } }]
+  records: [[deployments]]
+  actors:
+    - { name: replicaset-controller, acts: [create, fail-to-create] }
+    - scheduler
+    - name: kubelet
+      acts: [start, fail-to-start, pull-back-off, notice-exit, restart, restart-back-off, find-unready, probe]
+  pending: true
+  columns: 2
 narration:
   - when: { fault: ServiceAccount }
     text: { en: The API server refuses the new Pod. Read the Events of the ReplicaSet., zh-cn: API 服务器拒绝创建新 Pod。该看 ReplicaSet 的事件。 }
@@ -59,20 +46,37 @@ narration:
     text: { en: The program starts and exits. Read its log., zh-cn: 程序启动后就退出了。该看它的日志。 }
   - when: { fault: Probe }
     text: { en: "The program runs, but its probe fails. Read the Events of the Pod.", zh-cn: 程序在运行，但探针失败。该看 Pod 的事件。 }
+  - when: { ready: 0 }
+    text: { en: The fault is gone. A new Pod goes through the steps., zh-cn: 故障已排除，新的 Pod 正在走过每一步。 }
   - text: { en: The Pod has passed every step., zh-cn: Pod 走完了每一步。 }
 claims:
   - says: The Pod has passed every step
-    steps: [expect: { ready: 1, picture.passed: 5 }]
+    steps: [expect: { ready: 1, statuses: Running }]
   - says: Without its ServiceAccount, there is no Pod
-    steps: [choose: { fault: ServiceAccount }, finish, expect: { pods: 0, picture.passed: 0 }]
+    steps: [choose: { fault: ServiceAccount }, finish, expect: { pods: 0 }, acts: [the API server refuses it]]
   - says: The scheduler finds no node
-    steps: [choose: { fault: Selector }, finish, expect: { pending: 1, picture.passed: 1 }]
+    steps: [choose: { fault: Selector }, finish, expect: { pending: 1 }, acts: [no labels match]]
   - says: it has a node but no container
-    steps: [choose: { fault: Image }, finish, expect: { pending: 0, statuses: "*Pull*", picture.passed: 2 }]
+    steps: [choose: { fault: Image }, finish, expect: { pending: 0, statuses: "*Pull*" }, acts: [cannot pull the image]]
   - says: the container starts and exits
-    steps: [choose: { fault: Command }, finish, expect: { restarts: ">0", statuses: ["*Error*", "*CrashLoop*"], picture.passed: 3 }]
+    steps: [choose: { fault: Command }, finish, expect: { restarts: ">0", statuses: ["*Error*", "*CrashLoop*"] }, acts: [has crashed]]
   - says: it runs but never becomes ready
-    steps: [choose: { fault: Probe }, finish, expect: { statuses: "*Running*", ready: 0, restarts: 0, picture.passed: 4 }]
+    steps: [choose: { fault: Probe }, finish, expect: { statuses: "*Running*", ready: 0, restarts: 0 }, acts: [starts web, not ready yet]]
+  - says: Give the server each fault in turn
+    steps:
+      - choose: { fault: ServiceAccount }
+      - finish
+      - choose: { fault: Selector }
+      - finish
+      - expect: { pending: 1 }
+      - choose: { fault: Command }
+      - finish
+      - choose: { fault: ServiceAccount }
+      - finish
+      - acts: [the API server refuses it]
+      - choose: { fault: None }
+      - finish
+      - expect: { pods: 1, ready: 1 }
 ---
 apiVersion: apps/v1
 kind: Deployment

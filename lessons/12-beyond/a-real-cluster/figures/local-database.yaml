@@ -8,7 +8,15 @@ buttons:
     label: { en: Cut the power, zh-cn: 切断电源 }
     steps: [powerOff: $NODE]
     undo: { label: { en: Restore the power, zh-cn: 恢复供电 }, steps: [powerOn: all] }
-show: { only: app=db, pods: [claim], nodes: [disks], rows: 1, columns: 2, pending: true, code: false }
+show:
+  only: app=db
+  code: false
+  records: [[nodes]]
+  actors: [node-controller, scheduler]
+  pods: [claim]
+  nodes: [disks]
+  columns: 2
+  pending: true
 narration:
   - when: { nodesLost: 1, pending: 1 }
     text: { en: "The replacement waits, because its volume is on the lost node.", zh-cn: 替补的 Pod 只能等着，因为它的卷在失联的节点上。 }
@@ -26,6 +34,7 @@ claims:
       - until: { pending: 1 }
       - expect: { elapsed: 330..380 }
       - wait: 30s
+      - acts: [evicts (deletes), its volume is out of reach]
       - expect: { pending: 1, ready: 0 }
       - press: power
       - until: { ready: 1, pending: 0, placement: 1/0 }

@@ -23,7 +23,14 @@ buttons:
     label: { en: Release, zh-cn: 发布 }
     steps: [kubectl rollout restart deployment/my-app]
     restart: true
-show: { board: false, code: false, lanes: 4 }
+counters:
+  - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
+show:
+  timeline: false
+  code: false
+  actors: [{ name: kubelet, acts: [mark-ready, sigterm] }]
+  pods: [ports]
+  columns: 2
 narration:
   - when: { after: release, failed: ">0" }
     text:
@@ -40,7 +47,7 @@ claims:
   - says: A program that starts at once loses no request
     steps: [choose: { startup: At once }, press: release, finish, expect: { failed: 0, ready: 2 }]
   - says: the old Pods are gone before the new ones listen, and requests fail for several seconds
-    steps: [choose: { startup: In 10 seconds }, press: release, finish, expect: { downtime: 3..12, ready: 2 }]
+    steps: [choose: { startup: In 10 seconds }, press: release, finish, expect: { downtime: 3..12, ready: 2 }, acts: [has no probe]]
 ---
 apiVersion: apps/v1
 kind: Deployment
