@@ -1,5 +1,5 @@
 /** Translates the recent steps and the waits of a cluster to the actors of a drawing, and to their arrows. */
-import { type Act, type Actor, NO_DEADLINE, type Subject, type Wait } from '#engine/cluster/acts/act.ts'
+import type { Act, Actor, Subject, Wait } from '#engine/cluster/acts/act.ts'
 import { jsonEquals } from '#engine/std/json-value.ts'
 import { distinctBy } from '#engine/std/lists.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -71,7 +71,7 @@ function waitSpeech(context: ActorContext, shown: ShownActor): Speech | undefine
     text: waitText(context, together, now),
     // A heartbeat is always due, so its line would never go away.
     subjects: first.reason.type === 'next-heartbeat' ? [] : together.map(({ subject }) => subject),
-    timeLeft: first.until === NO_DEADLINE ? undefined : (first.until - now) / (first.until - first.since),
+    timeLeft: first.reason.type === 'node' ? undefined : (first.until - now) / (first.until - first.since),
   }
 }
 

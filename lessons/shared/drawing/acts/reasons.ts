@@ -14,7 +14,7 @@ interface Reasons {
 export const EN_REASONS: Reasons = {
   count: ({ found, wanted }) => `had ${found}, wants ${wanted}`,
   scale(cause) {
-    if (cause.type === 'replicas') return `Deployment wants ${cause.replicas}`
+    if (cause.type === 'replicas') return `wants ${cause.replicas}`
     if (cause.type === 'recreate') return 'old Pods go first'
     return cause.type === 'room'
       ? `had ${cause.found}, may have ${cause.most}`
@@ -45,7 +45,7 @@ export const EN_REASONS: Reasons = {
 export const ZH_CN_REASONS: Reasons = {
   count: ({ found, wanted }) => `原有 ${found} 个，应有 ${wanted} 个`,
   scale(cause) {
-    if (cause.type === 'replicas') return `Deployment 要 ${cause.replicas} 个`
+    if (cause.type === 'replicas') return `应有 ${cause.replicas} 个`
     if (cause.type === 'recreate') return '先停掉旧 Pod'
     return cause.type === 'room'
       ? `原有 ${cause.found}，最多 ${cause.most}`

@@ -99,7 +99,7 @@ const EN = {
     'mount-retry': (what, left) => `cannot mount a volume of ${what}, retries in ${left}`,
     'config-retry': (what, left) => `cannot set the variables of ${what}, retries in ${left}`,
     stabilization: (_what, left) => `wants fewer Pods, but waits for ${left}`,
-    'proxy-sync': (what, left) => `is behind: learns about ${what} in ${left}`,
+    'proxy-sync': (what, left) => `learns about ${what} only in ${left}`,
   } satisfies WaitTexts as WaitTexts,
   /** In place of a node's name, if the Pods of one step go to several. */
   nodes: 'nodes',

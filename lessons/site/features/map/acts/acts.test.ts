@@ -26,7 +26,7 @@ describe('the steps after a command', () => {
     const scenes = scenesOf(afterLine(SCALE))
     expect(said(stepActors('en', scenes.at(-1).activity))).toEqual([
       'You: scales Deployment web from 2 to 3',
-      expect.stringMatching(/^Deployment controller: .*ReplicaSet web-\w+ from 2 to 3$/),
+      expect.stringMatching(/^Deployment controller: wants 3: grows .*ReplicaSet web-\w+ to 3$/),
       expect.stringMatching(/^ReplicaSet controller: had 2, wants 3: creates web…\w{5}$/),
       expect.stringMatching(/^Scheduler: .*node-\d/),
       expect.stringMatching(/^kubelet on node-\d: .*starts web…/),
