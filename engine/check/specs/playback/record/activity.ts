@@ -1,5 +1,7 @@
 /** Records what the parts of Kubernetes do and wait for in a run. It only listens, and only while a run is recorded for the player. */
+
 import type { Actor, Subject, Wait } from '../../../../cluster/acts/act.ts'
+import { NO_DEADLINE } from '../../../../cluster/acts/act.ts'
 import { actsOf } from '../../../../cluster/acts/acts.ts'
 import { storeSeenByProxy } from '../../../../cluster/acts/endpoints.ts'
 import { waitsOf } from '../../../../cluster/acts/waits.ts'
@@ -84,7 +86,11 @@ export function watchActivity(start: World): ActivityWatch {
   let observedInputs: readonly unknown[] = []
 
   function begin({ actor, subject, reason, since, until }: Wait): number {
-    const times = { at: latest.now - start.now, since: since - start.now, until: until - start.now }
+    const times = {
+      at: latest.now - start.now,
+      since: since - start.now,
+      until: until === NO_DEADLINE ? until : until - start.now,
+    }
     return waits.push({ ...involvementOf(actor, subject), reason, ...times, endedAt: times.until }) - 1
   }
 
