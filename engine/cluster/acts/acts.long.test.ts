@@ -1,5 +1,6 @@
 /** Each kind of act, from a small run of a real cluster. */
 import { describe, expect, test } from 'vitest'
+import '../../parts/index.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import type { Action } from './act.ts'
 import { clusterWith, createPod, runAfter, type SmallRun } from './run-fixtures.ts'
@@ -64,6 +65,12 @@ describe('workloads', () => {
     ])
   })
 
+  test('an empty ReplicaSet of an earlier version does not make scaling a rollout', () => {
+    const updated = runAfter(WEB, 'kubectl set image deployment web nginx=nginx:1.28', seconds(30))
+    const run = runAfter(updated.world, 'kubectl scale deployment web --replicas=3', seconds(5))
+    expect(actionsIn(run, 'scale').at(-1)).toMatchObject({ cause: { type: 'replicas', replicas: 3 } })
+  })
+
   test('Recreate empties the old ReplicaSet first', () => {
     const patch = `kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'`
     const run = runAfter(WEB, `${patch}; kubectl set image deployment web nginx=nginx:1.28`, seconds(30))
@@ -114,6 +121,11 @@ describe('the kubelet', () => {
       { type: 'restart', container: 'web', cause: 'liveness' },
       { type: 'probe-pass', probe: 'liveness' },
     ])
+  })
+
+  test('counts startup probes, although the container has never passed one', () => {
+    const run = runAfter(EMPTY, createPod({ startupProbe: { ...PROBE, httpGet: { port: 81 } } }), seconds(30))
+    expect(actionsIn(run, 'probe-fail', 'find-unready').slice(0, 3)).toEqual(failures('startup'))
   })
 
   test('stops counting readiness probes at their threshold', () => {

@@ -1,5 +1,4 @@
 /** Small runs of a real cluster, for the tests of acts and waits. */
-import '../../parts/index.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Fact } from '../fact.ts'
 import { advanceHistory, applyAction, beginHistory } from '../history.ts'

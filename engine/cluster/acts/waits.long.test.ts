@@ -1,5 +1,6 @@
 /** Each wait must end when its act really happens. */
 import { expect, test } from 'vitest'
+import '../../parts/index.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { type Action, NO_DEADLINE, type WaitReason } from './act.ts'
 import { clusterWith, createPod, runAfter, type SmallRun } from './run-fixtures.ts'

@@ -11,7 +11,7 @@ interface Reasons {
   readonly stops: Readonly<Record<string, string>>
 }
 
-export const EN_REASONS: Reasons = {
+const EN: Reasons = {
   count: ({ found, wanted }) => `had ${found}, wants ${wanted}`,
   scale(cause) {
     if (cause.type === 'replicas') return `wants ${cause.replicas}`
@@ -42,7 +42,7 @@ export const EN_REASONS: Reasons = {
   },
 }
 
-export const ZH_CN_REASONS: Reasons = {
+const ZH_CN: typeof EN = {
   count: ({ found, wanted }) => `原有 ${found} 个，应有 ${wanted} 个`,
   scale(cause) {
     if (cause.type === 'replicas') return `应有 ${cause.replicas} 个`
@@ -72,3 +72,5 @@ export const ZH_CN_REASONS: Reasons = {
     Completed: '容器已退出',
   },
 }
+
+export const REASONS = { en: EN, 'zh-cn': ZH_CN } as const

@@ -1,5 +1,6 @@
 /** How the acts of a real run are divided into steps. */
 import { expect, test } from 'vitest'
+import '#engine/parts/index.ts'
 import { clusterWith, runAfter } from '#engine/cluster/acts/run-fixtures.ts'
 import { allPods, type World } from '#engine/cluster/world.ts'
 import { stepsIn } from './steps.ts'

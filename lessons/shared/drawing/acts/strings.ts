@@ -4,7 +4,7 @@
  */
 import type { Action, WaitReason } from '#engine/cluster/acts/act.ts'
 import type { DrawingLanguage } from '../descriptions.ts'
-import { EN_REASONS, ZH_CN_REASONS } from './reasons.ts'
+import { REASONS } from './reasons.ts'
 
 type Narrowed<Union, Type> = Union extends { readonly type: infer Own } ? (Type extends Own ? Union : never) : never
 
@@ -34,23 +34,23 @@ const PROBES = {
 
 const EN = {
   acts: {
-    create: (what, { count }) => `${enReason(count && EN_REASONS.count(count))}creates ${what}`,
-    delete: (what, { count }) => `${enReason(count && EN_REASONS.count(count))}deletes ${what}`,
+    create: (what, { count }) => `${enReason(count && REASONS.en.count(count))}creates ${what}`,
+    delete: (what, { count }) => `${enReason(count && REASONS.en.count(count))}deletes ${what}`,
     'add-version': (what) => `new template: adds a ReplicaSet, ${what}`,
     'fail-to-create': () => 'asks for a Pod, but the API server refuses it',
-    evict: (what, { cause }) => `${enReason(cause && EN_REASONS.evictions[cause])}evicts (deletes) ${what}`,
+    evict: (what, { cause }) => `${enReason(cause && REASONS.en.evictions[cause])}evicts (deletes) ${what}`,
     'delete-node': (what) => `the instance is gone: deletes ${what}`,
     remove: (what) => `removes the record of ${what}`,
     update: (what) => `changes ${what}`,
     scale: (what, { from, to, cause }) =>
       cause
-        ? `${EN_REASONS.scale(cause)}: ${to > from ? 'grows' : 'shrinks'} ${what} to ${to}`
+        ? `${REASONS.en.scale(cause)}: ${to > from ? 'grows' : 'shrinks'} ${what} to ${to}`
         : `scales ${what} from ${from} to ${to}`,
     adopt: (what) => `${what} matches the selector: adopts it`,
     release: (what) => `no longer counts ${what} as its own`,
     bind: (what, { node }) => `chooses ${node} for ${what}`,
     'find-no-node': (what, { obstacle }) =>
-      `${enReason(obstacle && EN_REASONS.obstacles[obstacle])}no node fits ${what}`,
+      `${enReason(obstacle && REASONS.en.obstacles[obstacle])}no node fits ${what}`,
     'select-node': (what, { node }) => `chooses ${node} first, and notes it on ${what}`,
     'bind-volume': (what, { volume }) => `binds ${what} to ${volume}`,
     'release-volume': (what) => `its claim is gone: marks ${what} Released`,
@@ -64,10 +64,10 @@ const EN = {
     'unlist-endpoint': (what, { cause }) =>
       cause === 'readiness'
         ? `${what} is not ready: notes that in the list`
-        : `${enReason(cause && EN_REASONS.unlistings[cause])}takes ${what} off the list`,
+        : `${enReason(cause && REASONS.en.unlistings[cause])}takes ${what} off the list`,
     receive: (what) => `learns that ${what} should run here`,
     start: (what) => `starts ${what}`,
-    restart: (what, { cause }) => `${enReason(cause && EN_REASONS.stops[cause])}restarts ${what}`,
+    restart: (what, { cause }) => `${enReason(cause && REASONS.en.stops[cause])}restarts ${what}`,
     'fail-to-start': (what, { reason }) =>
       isPullFailure(reason) ? `cannot pull the image of ${what}` : `cannot start ${what}`,
     'find-unready': (what) => `probes ${what}: it is not ready yet`,
@@ -76,7 +76,7 @@ const EN = {
     'probe-fail': (what, { probe, failures, threshold }) =>
       `probes ${what}: ${PROBES[probe].en} fails, ${failures} of ${threshold}`,
     'pre-stop': (what) => `runs the preStop hook of ${what}`,
-    sigterm: (what, { cause }) => `${enReason(cause && EN_REASONS.stops[cause])}tells ${what} to stop (SIGTERM)`,
+    sigterm: (what, { cause }) => `${enReason(cause && REASONS.en.stops[cause])}tells ${what} to stop (SIGTERM)`,
     sigkill: (what) => `time is up: kills ${what} (SIGKILL)`,
     route: (what) => `reads the list: now sends requests to ${what}`,
     unroute: (what) => `reads the list: stops sending to ${what}`,
@@ -85,7 +85,7 @@ const EN = {
   waits: {
     heartbeat: (what, left) => `hears nothing from ${what}, gives up in ${left}`,
     'next-heartbeat': (_what, left) => `sends its next heartbeat in ${left}`,
-    node: (what, _left, { obstacle }) => `${enReason(obstacle && EN_REASONS.obstacles[obstacle])}no node fits ${what}`,
+    node: (what, _left, { obstacle }) => `${enReason(obstacle && REASONS.en.obstacles[obstacle])}no node fits ${what}`,
     toleration: (what, left) => `waits for the node, evicts ${what} in ${left}`,
     probe: (what, left, { probe, failures, threshold }) =>
       failures > 0 && failures < threshold
@@ -116,23 +116,23 @@ const EN = {
 
 const ZH_CN: typeof EN = {
   acts: {
-    create: (what, { count }) => `${zhReason(count && ZH_CN_REASONS.count(count))}创建 ${what}`,
-    delete: (what, { count }) => `${zhReason(count && ZH_CN_REASONS.count(count))}删除 ${what}`,
+    create: (what, { count }) => `${zhReason(count && REASONS['zh-cn'].count(count))}创建 ${what}`,
+    delete: (what, { count }) => `${zhReason(count && REASONS['zh-cn'].count(count))}删除 ${what}`,
     'add-version': (what) => `模板变了：新建 ReplicaSet（${what}）`,
     'fail-to-create': () => '请求创建 Pod，却被 API 服务器拒绝',
-    evict: (what, { cause }) => `${zhReason(cause && ZH_CN_REASONS.evictions[cause])}驱逐（删除）${what}`,
+    evict: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].evictions[cause])}驱逐（删除）${what}`,
     'delete-node': (what) => `实例已不存在：删除 ${what}`,
     remove: (what) => `移除 ${what} 的记录`,
     update: (what) => `修改 ${what}`,
     scale: (what, { from, to, cause }) =>
       cause
-        ? `${ZH_CN_REASONS.scale(cause)}：把 ${what} ${to > from ? '增' : '减'}到 ${to}`
+        ? `${REASONS['zh-cn'].scale(cause)}：把 ${what} ${to > from ? '增' : '减'}到 ${to}`
         : `把 ${what} 从 ${from} 调到 ${to}`,
     adopt: (what) => `${what} 符合选择算符：接管它`,
     release: (what) => `不再把 ${what} 算作自己的`,
     bind: (what, { node }) => `为 ${what} 选择 ${node}`,
     'find-no-node': (what, { obstacle }) =>
-      `${zhReason(obstacle && ZH_CN_REASONS.obstacles[obstacle])}没有节点适合 ${what}`,
+      `${zhReason(obstacle && REASONS['zh-cn'].obstacles[obstacle])}没有节点适合 ${what}`,
     'select-node': (what, { node }) => `先选定 ${node}，并记在 ${what} 上`,
     'bind-volume': (what, { volume }) => `把 ${what} 绑定到 ${volume}`,
     'release-volume': (what) => `PVC 已消失：把 ${what} 标记为 Released`,
@@ -145,10 +145,10 @@ const ZH_CN: typeof EN = {
     'unlist-endpoint': (what, { cause }) =>
       cause === 'readiness'
         ? `${what} 未就绪：在列表中注明`
-        : `${zhReason(cause && ZH_CN_REASONS.unlistings[cause])}把 ${what} 移出列表`,
+        : `${zhReason(cause && REASONS['zh-cn'].unlistings[cause])}把 ${what} 移出列表`,
     receive: (what) => `得知 ${what} 应在这里运行`,
     start: (what) => `启动 ${what}`,
-    restart: (what, { cause }) => `${zhReason(cause && ZH_CN_REASONS.stops[cause])}重启 ${what}`,
+    restart: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].stops[cause])}重启 ${what}`,
     'fail-to-start': (what, { reason }) => (isPullFailure(reason) ? `拉取不到 ${what} 的镜像` : `无法启动 ${what}`),
     'find-unready': (what) => `探测 ${what}：尚未就绪`,
     'notice-exit': (what, { reason }) => `发现 ${what} ${EXITS[reason]?.['zh-cn'] ?? '已崩溃'}`,
@@ -156,7 +156,7 @@ const ZH_CN: typeof EN = {
     'probe-fail': (what, { probe, failures, threshold }) =>
       `${what} 的${PROBES[probe]['zh-cn']}探测失败（${failures}/${threshold}）`,
     'pre-stop': (what) => `运行 ${what} 的 preStop 回调`,
-    sigterm: (what, { cause }) => `${zhReason(cause && ZH_CN_REASONS.stops[cause])}通知 ${what} 停止（SIGTERM）`,
+    sigterm: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].stops[cause])}通知 ${what} 停止（SIGTERM）`,
     sigkill: (what) => `时间已到：强行终止 ${what}（SIGKILL）`,
     route: (what) => `读到新列表：开始把请求发给 ${what}`,
     unroute: (what) => `读到新列表：不再把请求发给 ${what}`,
@@ -166,7 +166,7 @@ const ZH_CN: typeof EN = {
     heartbeat: (what, left) => `收不到 ${what} 的心跳，${left}后判定失联`,
     'next-heartbeat': (_what, left) => `${left}后发送下一次心跳`,
     node: (what, _left, { obstacle }) =>
-      `${zhReason(obstacle && ZH_CN_REASONS.obstacles[obstacle])}没有节点适合 ${what}`,
+      `${zhReason(obstacle && REASONS['zh-cn'].obstacles[obstacle])}没有节点适合 ${what}`,
     toleration: (what, left) => `等待节点恢复，${left}后驱逐 ${what}`,
     probe: (what, left, { probe, failures, threshold }) =>
       failures > 0 && failures < threshold
