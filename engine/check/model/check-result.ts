@@ -3,6 +3,7 @@
  * one.
  */
 
+import { pluralOfKind } from '../../api/plural-of-kind.ts'
 import type { ReplayRecording } from '../../cluster/history.ts'
 import type { ConditionView } from '../../conditions/expression.ts'
 import { counted } from '../../std/plural.ts'
@@ -199,13 +200,6 @@ export const valueVerdictLines = ({ values = [] }: ExpectationResult): readonly 
     const titles = values.filter((one) => one.verdict === verdict).map(({ value }) => value)
     return titles.length > 0 ? `${verdict} for ${titles.join(', ')}` : []
   })
-
-/** `Ingress` becomes `Ingresses`, and `NetworkPolicy` becomes `NetworkPolicies`. */
-export const pluralOfKind = (kind: string): string =>
-  `${kind
-    .replace(/ss$/, 'sse')
-    .replace(/(?<=[^aeiou])y$/, 'ie')
-    .replace(/s$/, '')}s`
 
 /** The lines below a verdict, such as `held for 3 Jobs and 2 schedules`. */
 export function verdictDetailLines(expectation: ExpectationResult): readonly string[] {

@@ -36,19 +36,22 @@ export interface PodCount {
 
 /** Why the Deployment controller changes the size of a ReplicaSet. */
 export type ScaleCause =
-  /** No other ReplicaSet wants Pods, so this one gets the Deployment's number. */
+  /** The ReplicaSet gets the Deployment's number, or its share of a number that has changed during a rollout. */
   | { readonly type: 'replicas'; readonly replicas: number }
   /** With the strategy `Recreate`, all old Pods go first. */
   | { readonly type: 'recreate' }
   /** The ReplicaSets together want fewer Pods than `maxSurge` allows. */
   | { readonly type: 'room'; readonly found: number; readonly most: number }
+  /** The Pods that an old ReplicaSet loses are not available, so nobody misses them. */
+  | { readonly type: 'unready' }
   /** As many Pods stay available as `maxUnavailable` requires. */
   | { readonly type: 'spare'; readonly ready: number; readonly least: number }
 
 /** What keeps a Pod from the nodes. `volume` is a volume that they cannot reach, and `claim` a claim that has no volume. */
 export type Obstacle = 'cpu' | 'memory' | 'volume' | 'claim' | 'spread' | 'selector' | 'cordon' | 'taint'
 
-export type EvictionCause = 'taint' | 'preemption' | 'node-gone'
+/** `taint` is the end of a toleration, and `untolerated` a taint for which the Pod has none. */
+export type EvictionCause = 'taint' | 'untolerated' | 'preemption' | 'node-gone'
 
 /** What has changed about a Pod that joins the ready endpoints of a Service, or leaves them. */
 export type EndpointCause = 'readiness' | 'selector' | 'deletion'
@@ -87,7 +90,7 @@ export type Write =
   | { readonly type: 'unprotect-claim' }
   /** Sets the condition `Ready` of a Pod or a node. */
   | { readonly type: 'mark-not-ready' }
-  /** `isUnprobed` is set for a Pod that has neither a readiness nor a startup probe, and so is ready as soon as it runs. */
+  /** `isUnprobed` is set for a Pod that has no probe, and so is ready as soon as it runs. */
   | { readonly type: 'mark-ready'; readonly isUnprobed?: true }
   /** Sets the condition `Ready` of a node to `Unknown`, because its heartbeats have stopped. */
   | { readonly type: 'mark-silent' }
@@ -98,13 +101,13 @@ export type Write =
 export type NodeAction =
   /** The kubelet learns that a Pod is bound to its node. */
   | { readonly type: 'receive' }
-  | { readonly type: 'start'; readonly container: string }
-  /** `cause` is the probe that the previous container failed, or else the reason of its exit, such as `OOMKilled`. */
+  | { readonly type: 'start'; readonly container: string; readonly isInit?: true }
+  /** `cause` is the probe that the previous container failed, `image` if that has changed, or else the reason of its exit. */
   | { readonly type: 'restart'; readonly container: string; readonly cause?: string | undefined }
   /** `reason` is what kubectl shows, such as `ErrImagePull`. */
   | { readonly type: 'fail-to-start'; readonly reason: string }
   /** The container has exited by itself, or the kernel has killed it. `reason` is, for example, `Error` or `OOMKilled`. */
-  | { readonly type: 'notice-exit'; readonly reason: string }
+  | { readonly type: 'notice-exit'; readonly reason: string; readonly isInit?: true }
   /** A readiness probe fails for the first time in a container that has never been ready, so there is nothing to count. */
   | { readonly type: 'find-unready' }
   | { readonly type: 'probe-pass'; readonly probe: ProbeKind }

@@ -65,6 +65,26 @@ describe('workloads', () => {
     ])
   })
 
+  test('without a surge, the first move is one that maxUnavailable allows', () => {
+    const patch = `kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}'`
+    const run = runAfter(WEB, `${patch}; kubectl set image deployment web nginx=nginx:1.28`, seconds(30))
+    expect(actionsIn(run, 'scale')[0]).toEqual({
+      type: 'scale',
+      from: 2,
+      to: 1,
+      cause: { type: 'spare', ready: 2, least: 1 },
+    })
+  })
+
+  test('a stuck rollout is undone by removing its unready Pods, and is scaled for the new number', () => {
+    const { world } = runAfter(WEB, 'kubectl set image deployment web nginx=ngnix', seconds(30))
+    expect(actionsIn(runAfter(world, 'kubectl rollout undo deployment web', seconds(5)), 'scale')).toEqual([
+      { type: 'scale', from: 1, to: 0, cause: { type: 'unready' } },
+    ])
+    const scaled = runAfter(world, 'kubectl scale deployment web --replicas=1', seconds(5))
+    expect(actionsIn(scaled, 'scale')[1]).toMatchObject({ cause: { type: 'replicas', replicas: 1 } })
+  })
+
   test('an empty ReplicaSet of an earlier version does not make scaling a rollout', () => {
     const updated = runAfter(WEB, 'kubectl set image deployment web nginx=nginx:1.28', seconds(30))
     const run = runAfter(updated.world, 'kubectl scale deployment web --replicas=3', seconds(5))
@@ -95,7 +115,40 @@ describe('workloads', () => {
   })
 })
 
+describe('Services', () => {
+  test.each([
+    'kubectl delete service web',
+    `kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`,
+  ])('no label or probe is blamed after %s', (line) => {
+    const unlistings = actionsIn(runAfter(WEB, line, seconds(10)), 'unlist-endpoint')
+    expect(unlistings.filter((action) => 'cause' in action && action.cause)).toEqual([])
+  })
+
+  test('kube-proxy ignores a headless Service', () => {
+    const run = runAfter(WEB, 'kubectl expose deployment web --name=peers --port=80 --cluster-ip=None', seconds(10))
+    expect(actionsIn(run, 'list-endpoint', 'route').map(({ type }) => type)).toEqual(['list-endpoint', 'list-endpoint'])
+  })
+})
+
+test('the scheduler chooses a node, and then the claim is bound to a new volume', () => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+  const claim = JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec })
+  const pod = createPod({}, { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] })
+  const run = runAfter(EMPTY, `echo '${claim}' | kubectl apply -f -; ${pod}`, seconds(30))
+  expect(actionsIn(run, 'select-node', 'bind-volume', 'bind')).toEqual([
+    { type: 'select-node', node: 'node-1' },
+    { type: 'bind-volume', volume: expect.stringMatching(/^pvc-/) },
+    { type: 'bind', node: 'node-1' },
+  ])
+})
+
 describe('the scheduler', () => {
+  test('does not blame a tainted node if another one lacks something else', () => {
+    const pod = createPod({ resources: { limits: { 'example.com/gpu': '1' } } })
+    const run = runAfter(clusterWith('two-nodes', 'kubectl taint node node-1 team=a:NoSchedule'), pod, seconds(5))
+    expect(actionsIn(run, 'find-no-node')).toEqual([{ type: 'find-no-node', obstacle: undefined }])
+  })
+
   test.each([
     ['cpu', createPod({ resources: { requests: { cpu: '900' } } })],
     ['memory', createPod({ resources: { requests: { memory: '900Gi' } } })],
@@ -152,6 +205,29 @@ describe('the kubelet', () => {
     ])
   })
 
+  test('does not take the end of an init container for that of the Pod', () => {
+    const initContainers = [{ name: 'setup', image: 'busybox:1.37', command: ['sleep', '3'] }]
+    expect(actionsIn(runAfter(EMPTY, createPod({}, { initContainers }), seconds(30)), 'start', 'notice-exit')).toEqual([
+      { type: 'start', container: 'setup', isInit: true },
+      { type: 'notice-exit', reason: 'Completed', isInit: true },
+      { type: 'start', container: 'web' },
+    ])
+  })
+
+  test('restarts a container for a new image, and not for an exit', () => {
+    const run = runAfter(
+      clusterWith('one-node', createPod({})),
+      'kubectl set image pod web web=nginx:1.28',
+      seconds(30),
+    )
+    expect(actionsIn(run, 'notice-exit', 'restart')).toEqual([{ type: 'restart', container: 'web', cause: 'image' }])
+  })
+
+  test('does not say that a Pod with a liveness probe has none', () => {
+    const run = runAfter(EMPTY, createPod({ livenessProbe: PROBE }), seconds(20))
+    expect(actionsIn(run, 'mark-ready')).toEqual([{ type: 'mark-ready' }])
+  })
+
   test('fails to start a container whose image does not exist', () => {
     const [first] = actionsIn(runAfter(EMPTY, createPod({ image: 'ngnix' }), seconds(8)), 'start', 'fail-to-start')
     expect(first).toEqual({ type: 'fail-to-start', reason: 'ErrImagePull' })
@@ -166,6 +242,11 @@ describe('the kubelet', () => {
       'sigkill',
     ])
   })
+})
+
+test('a Pod that does not tolerate a taint is evicted without a wait', () => {
+  const run = runAfter(WEB, 'kubectl taint node node-1 team=a:NoExecute', seconds(1))
+  expect(actionsIn(run, 'evict')[0]).toEqual({ type: 'evict', cause: 'untolerated' })
 })
 
 test('a silent node is marked, and then its Pods are evicted', () => {

@@ -17,7 +17,7 @@ import {
   USER,
 } from './act.ts'
 import { recordChangesIn } from './container-changes.ts'
-import { endpointChangesBetween, storeSeenByProxy } from './endpoints.ts'
+import { ruleChangesBetween, storeSeenByProxy } from './endpoints.ts'
 import { kubeletActions } from './kubelet-actions.ts'
 import { actsOfWrite } from './writes.ts'
 
@@ -54,7 +54,7 @@ function kubeletActs(transition: Transition): readonly Act[] {
 }
 
 function proxyActs({ before, after }: Transition): readonly Act[] {
-  const { added, removed } = endpointChangesBetween(storeSeenByProxy(before), storeSeenByProxy(after))
+  const { added, removed } = ruleChangesBetween(storeSeenByProxy(before), storeSeenByProxy(after))
   const actOn = (key: string, type: 'route' | 'unroute'): Act => ({
     at: after.now,
     actor: KUBE_PROXY,

@@ -1,32 +1,54 @@
 /** Finds the reason for a write, in the objects that its writer has read or written. */
-import { controllerOf, type KubeObject, keyFor } from '../../api/object.ts'
-import type { Pod } from '../../api/types.generated.ts'
-import { type Deployment, maxReplicas, minAvailable } from '../../controllers/deployment/deployment.ts'
+import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../api/object.ts'
+import { matchesSelector } from '../../api/selector.ts'
+import type { Pod, Service } from '../../api/types.generated.ts'
+import { DESIRED_REPLICAS_ANNOTATION, SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
+import {
+  annotatedNumber,
+  availableReplicasOf,
+  DEPLOYMENTS,
+  type Deployment,
+  isActive,
+  maxReplicas,
+  minAvailable,
+  REPLICA_SETS,
+  specReplicas,
+  sumOf,
+  usesRecreate,
+} from '../../controllers/deployment/deployment.ts'
 import type { ReplicaSet } from '../../controllers/replicaset/replicaset.ts'
+import { minTolerationTime, noExecuteTaints } from '../../controllers/tainteviction/evict.ts'
 import { getObject, listObjects, type Store } from '../../etcd/store.ts'
-import { conditionOf } from '../../kinds/core/pod/pod-state.ts'
-import { sum } from '../../std/lists.ts'
+import type { Node } from '../../kinds/core/node/node.ts'
+import { conditionOf, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { getOwn } from '../../std/own.ts'
-import type { EvictionCause, Obstacle, ScaleCause } from './act.ts'
+import type { EndpointCause, EvictionCause, Obstacle, ScaleCause } from './act.ts'
+import { hasEndpointFor } from './endpoints.ts'
 
-/** A taint comes last, because most clusters have a tainted node that the Pod was never meant for. */
+/** The words of the scheduler's filters. The first that occurs is the obstacle. */
 const OBSTACLES: readonly (readonly [RegExp, Obstacle])[] = [
   [/Insufficient cpu/, 'cpu'],
   [/Insufficient memory/, 'memory'],
   [/PersistentVolume's node affinity|volume zone/, 'volume'],
   [/unbound immediate|persistent volumes to bind/, 'claim'],
-  [/anti-affinity|topology spread/, 'spread'],
+  [/anti-affinity|topology spread constraints$/, 'spread'],
   [/node affinity\/selector/, 'selector'],
   [/were unschedulable/, 'cordon'],
   [/untolerated taint/, 'taint'],
 ]
 
+/** These also rule out nodes that a Pod was never meant for, such as those of the control plane. So any other reason matters more. */
+const PRESELECTIONS: readonly Obstacle[] = ['selector', 'cordon', 'taint']
+
 export const isUnschedulable = (pod: Pod): boolean => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable'
 
-/** Reads the message that the scheduler has left on the Pod. */
+/** Reads the message that the scheduler has left on the Pod, such as `0/3 nodes are available: REASON, REASON. preemption: …`. */
 export function obstacleOf(pod: Pod): Obstacle | undefined {
   const message = conditionOf(pod, 'PodScheduled')?.message ?? ''
-  return OBSTACLES.find(([pattern]) => pattern.test(message))?.[1]
+  const reasons = message.split(/\.(?: |$)/)[0]!.split(', ')
+  const obstacle = OBSTACLES.find(([pattern]) => reasons.some((reason) => pattern.test(reason)))?.[1]
+  const hasOtherReason = reasons.some((reason) => !OBSTACLES.some(([pattern]) => pattern.test(reason)))
+  return obstacle && PRESELECTIONS.includes(obstacle) && hasOtherReason ? undefined : obstacle
 }
 
 /** By the reason of the Pod's condition `DisruptionTarget`. */
@@ -36,27 +58,41 @@ const EVICTION_CAUSES: Readonly<Record<string, EvictionCause>> = {
   DeletionByPodGC: 'node-gone',
 }
 
-export const evictionCauseOf = (pod: Pod): EvictionCause | undefined =>
-  getOwn(EVICTION_CAUSES, conditionOf(pod, 'DisruptionTarget')?.reason ?? '')
+export function evictionCauseOf(store: Store, pod: Pod): EvictionCause | undefined {
+  const cause = getOwn(EVICTION_CAUSES, conditionOf(pod, 'DisruptionTarget')?.reason ?? '')
+  if (cause !== 'taint') return cause
+  const node = getObject(store, 'nodes', pod.spec.nodeName ?? '') as Node | undefined
+  return minTolerationTime(pod, noExecuteTaints(node)) === 0 ? 'untolerated' : cause
+}
 
-/** Why the Deployment controller scales a ReplicaSet. `store` is the store before that write. */
-export function scaleCauseOf(store: Store, replicaSet: KubeObject, isGrowing: boolean): ScaleCause | undefined {
+/** `pod` is the Pod as the API server has it. No cause is known if, for example, it has finished or the Service is gone. */
+export function unlistingCauseOf(store: Store, slice: KubeObject, pod: Pod | undefined): EndpointCause | undefined {
+  if (!pod || isDeleting(pod)) return 'deletion'
+  const { namespace, labels } = slice.metadata
+  const service = getObject(store, 'services', keyFor(namespace, labels?.[SERVICE_NAME_LABEL] ?? '')) as
+    | Service
+    | undefined
+  if (!service) return undefined
+  if (!matchesSelector({ matchLabels: service.spec?.selector ?? {} }, pod.metadata.labels)) return 'selector'
+  return hasEndpointFor(slice, pod) && !isPodReady(pod) ? 'readiness' : undefined
+}
+
+/** Why the Deployment controller scales a ReplicaSet to the size `to`. The ReplicaSet and the store are those before that write. */
+export function scaleCauseOf(store: Store, replicaSet: ReplicaSet, to: number): ScaleCause | undefined {
   const { namespace, uid } = replicaSet.metadata
   const owner = controllerOf(replicaSet)
-  const deployment = getObject(store, 'deployments.apps', keyFor(namespace, owner?.name ?? '')) as
-    | Deployment
-    | undefined
+  const deployment = getObject(store, DEPLOYMENTS, keyFor(namespace, owner?.name ?? '')) as Deployment | undefined
   if (!deployment) return undefined
-  const all = (listObjects(store, 'replicasets.apps', namespace) as readonly ReplicaSet[]).filter(
+  const all = (listObjects(store, REPLICA_SETS, namespace) as readonly ReplicaSet[]).filter(
     (one) => controllerOf(one)?.uid === deployment.metadata.uid,
   )
-  const { replicas, strategy } = deployment.spec
-  if (strategy.type === 'Recreate' && (replicaSet as ReplicaSet).spec.replicas === 0 && replicas > 0)
-    return { type: 'recreate' }
-  if (!all.some(({ metadata, spec }) => metadata.uid !== uid && spec.replicas > 0))
-    return { type: 'replicas', replicas }
-  if (isGrowing)
-    return { type: 'room', found: sum(all.map(({ spec }) => spec.replicas)), most: maxReplicas(deployment) }
-  const ready = sum(all.map(({ status }) => status.availableReplicas ?? 0))
-  return { type: 'spare', ready, least: minAvailable(deployment) }
+  const { replicas } = deployment.spec
+  const from = specReplicas(replicaSet)
+  const isAlone = !all.some((one) => one.metadata.uid !== uid && isActive(one))
+  const isRescaled = from > 0 && (annotatedNumber(replicaSet, DESIRED_REPLICAS_ANNOTATION) ?? replicas) !== replicas
+  if (usesRecreate(deployment) && to === 0 && replicas > 0) return { type: 'recreate' }
+  if ((isAlone && to === replicas) || isRescaled) return { type: 'replicas', replicas }
+  if (to > from) return { type: 'room', found: sumOf(all, specReplicas), most: maxReplicas(deployment) }
+  if (to >= availableReplicasOf(replicaSet)) return { type: 'unready' }
+  return { type: 'spare', ready: sumOf(all, availableReplicasOf), least: minAvailable(deployment) }
 }

@@ -1,10 +1,10 @@
 /** Compares the ready endpoints of Services, as the API server has them and as kube-proxy knows them. */
-import { isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
+import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { EndpointSlice } from '../../api/types.generated.ts'
+import { HEADLESS } from '../../controllers/endpointslice/endpointslice.ts'
 import { type Collection, collectionOf, type Store } from '../../etcd/store.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import { sharedInformerOf, type World } from '../world.ts'
-import type { EndpointCause } from './act.ts'
 
 const ENDPOINT_SLICES = 'endpointslices.discovery.k8s.io'
 
@@ -28,12 +28,9 @@ export function endpointChanges(before: KubeObject | undefined, after: KubeObjec
   }
 }
 
-/** `without` is the version of the slice in which the Pod is not ready, or is missing. `pod` is the Pod as the API server has it. */
-export function endpointCauseOf(without: KubeObject | undefined, pod: KubeObject | undefined): EndpointCause {
-  if (!pod || isDeleting(pod)) return 'deletion'
-  const endpoints = (without as EndpointSlice | undefined)?.endpoints ?? []
-  return endpoints.some(({ targetRef }) => targetRef?.uid === pod.metadata.uid) ? 'readiness' : 'selector'
-}
+/** Whether the slice lists the Pod, be it ready or not. */
+export const hasEndpointFor = (slice: KubeObject | undefined, pod: KubeObject | undefined): boolean =>
+  ((slice as EndpointSlice | undefined)?.endpoints ?? []).some(({ targetRef }) => targetRef?.uid === pod?.metadata.uid)
 
 /** The cache from which kube-proxy has written its rules. */
 export const storeSeenByProxy = (world: World): Store => sharedInformerOf(world, 'kube-proxies').seen
@@ -41,13 +38,17 @@ export const storeSeenByProxy = (world: World): Store => sharedInformerOf(world,
 export const slicesSeenByProxy = (world: World): Collection['objects'] =>
   collectionOf(storeSeenByProxy(world), ENDPOINT_SLICES).objects
 
-/** The changes of all EndpointSlices from one store to another. */
-export function endpointChangesBetween(before: Store, after: Store): EndpointChanges {
+/** kube-proxy has no rules for a headless Service. */
+const unlessHeadless = (slice: KubeObject | undefined): KubeObject | undefined =>
+  slice?.metadata.labels?.[HEADLESS] === undefined ? slice : undefined
+
+/** The changes to kube-proxy's rules that follow from the EndpointSlices of two stores. */
+export function ruleChangesBetween(before: Store, after: Store): EndpointChanges {
   const changes: EndpointChanges[] = []
   visitDifferences(
     collectionOf(before, ENDPOINT_SLICES).objects,
     collectionOf(after, ENDPOINT_SLICES).objects,
-    (_key, earlier, later) => changes.push(endpointChanges(earlier, later)),
+    (_key, earlier, later) => changes.push(endpointChanges(unlessHeadless(earlier), unlessHeadless(later))),
   )
   return {
     added: changes.flatMap(({ added }) => added),

@@ -3,6 +3,7 @@ import { isDeleting } from '../../api/object.ts'
 import type { Container } from '../../api/types.generated.ts'
 import type { PodRecord } from '../../node/kubelet/pod-record.ts'
 import { type ProbeKind, type ProbeWorker, probeKey, probeOf } from '../../node/kubelet/prober/worker.ts'
+import type { ContainerRecord } from '../../node/runtime/cri.ts'
 import { getOwn } from '../../std/own.ts'
 import type { Millis } from '../../std/time.ts'
 import type { FatalProbe, NodeAction } from './act.ts'
@@ -38,15 +39,22 @@ const fatalProbeOf = ({ probes }: PodRecord, container: string): FatalProbe | un
     return worker?.onHold && worker.result === 'failure'
   })
 
+const initMarkOf = ({ kind }: ContainerRecord): { readonly isInit?: true } => (kind === 'init' ? { isInit: true } : {})
+
+/** The kubelet stops a container whose image has changed in the spec. */
+const hasOldImage = ({ pod: { spec } }: PodRecord, { name, image }: ContainerRecord): boolean =>
+  [...(spec.initContainers ?? []), ...spec.containers].some((one) => one.name === name && one.image !== image)
+
 function containerActions(record: PodRecord, { type, container }: ContainerChange): readonly NodeAction[] {
   const { name, attempt } = container
   const probe = fatalProbeOf(record, name)
   if (type === 'exit') return []
   if (type === 'sigterm') return [{ type, cause: isDeleting(record.pod) ? 'deletion' : probe }]
   if (type !== 'start') return [{ type }]
-  if (attempt === 0) return [{ type, container: name }]
+  if (attempt === 0) return [{ type, container: name, ...initMarkOf(container) }]
   const previous = record.runtime.containers.find((one) => one.name === name && one.attempt === attempt - 1)
-  return [{ type: 'restart', container: name, cause: probe ?? previous?.reason }]
+  const cause = previous && hasOldImage(record, previous) ? 'image' : (probe ?? previous?.reason)
+  return [{ type: 'restart', container: name, cause }]
 }
 
 /** The kubelet learns of an exit at its next look at the runtime. It is no news if the kubelet has asked for it. */
@@ -54,8 +62,8 @@ function noticedExits(before: PodRecord, after: PodRecord): readonly NodeAction[
   if (after.worker.phase !== 'syncing') return []
   return after.observed.containers
     .filter(({ id, state }) => state === 'exited' && stateIn(before.observed, id) !== 'exited')
-    .filter(({ name }) => !fatalProbeOf(after, name))
-    .map(({ reason }) => ({ type: 'notice-exit', reason }))
+    .filter((container) => !fatalProbeOf(after, container.name) && !hasOldImage(after, container))
+    .map((container) => ({ type: 'notice-exit', reason: container.reason, ...initMarkOf(container) }))
 }
 
 /** A back-off is a wait, and not another failure. */

@@ -1,5 +1,5 @@
 /** Each wait must end when its act really happens. */
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { type Action, NO_DEADLINE, type WaitReason } from './act.ts'
@@ -41,6 +41,34 @@ test('the node controller gives up at its next check, and evicts when the tolera
   expectOnTime(delaysIn(run, 'toleration', 'evict'), 1, AT_ONCE)
   expect(waitsOf(run.world)).toEqual([])
   expect(heartbeatsDue(run.world).map(({ actor }) => actor.name)).toEqual(['node-2'])
+})
+
+test('a node controller that is restarted counts again', () => {
+  const silent = runAfter(clusterWith('two-nodes'), { type: 'machine/crashed', machine: 'node-1' }, seconds(15)).world
+  const restart = { type: 'component/crashed', client: 'node-lifecycle-controller', restartAfter: seconds(5) } as const
+  expectOnTime(delaysIn(runAfter(silent, restart, minutes(2)), 'heartbeat', 'mark-silent'), 1, AT_ONCE)
+})
+
+describe('an idle workload', () => {
+  const start = clusterWith(
+    'one-node',
+    'kubefold addons enable metrics-server',
+    'kubectl create deployment web --image=nginx:1.27 --replicas=3',
+    'kubectl set resources deployment web --requests=cpu=100m',
+  )
+  const { world } = runAfter(start, 'kubectl autoscale deployment web --max=5', minutes(1))
+
+  test("is scaled down at the autoscaler's first sync after its window", () => {
+    const [wait] = waitsOf(world)
+    expect(wait).toMatchObject({ reason: { type: 'stabilization' }, subject: { key: 'default/web' } })
+    const { acts } = runAfter(world, 'true', minutes(6))
+    expectOnTime([acts.find(({ action }) => action.type === 'scale')!.at - wait!.until], 1, seconds(15) + AT_ONCE)
+  })
+
+  test('has nothing to wait for if scaling down is disabled', () => {
+    const patch = `kubectl patch hpa web -p '{"spec":{"behavior":{"scaleDown":{"selectPolicy":"Disabled"}}}}'`
+    expect(waitsOf(runAfter(world, patch, seconds(20)).world)).toEqual([])
+  })
 })
 
 test('the second and third probe come when they are due', () => {

@@ -1,12 +1,12 @@
 /** Lists what the parts of Kubernetes are waiting for. Each wait is read from the state on which its actor will act. */
 import { isDeleting, keyFor } from '../../api/object.ts'
 import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
-import { NODE_MONITOR_GRACE_PERIOD } from '../../controllers/nodelifecycle/controller.ts'
+import { NODE_MONITOR_GRACE_PERIOD, type ObservedNode } from '../../controllers/nodelifecycle/controller.ts'
 import type { ScalingHistory } from '../../controllers/podautoscaler/behavior.ts'
 import { scaleDownWindowOf } from '../../controllers/podautoscaler/stabilization-window.ts'
 import type { TimedEviction } from '../../controllers/tainteviction/evict.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
-import { LEASE_NAMESPACE, LEASES, type Node, type NodeLease, readyConditionOf } from '../../kinds/core/node/node.ts'
+import { LEASE_NAMESPACE, LEASES, type Node, type NodeLease } from '../../kinds/core/node/node.ts'
 import { LEASE_RENEW_INTERVAL, leaseRenewTime } from '../../node/heartbeat.ts'
 import { getSorted, hasSorted, sortedEntries } from '../../std/sorted.ts'
 import { instantOf } from '../../std/time.ts'
@@ -14,8 +14,9 @@ import { PROXY_MIN_SYNC_PERIOD } from '../latency.ts'
 import { sharedInformerOf, storeOf, type World } from '../world.ts'
 import { controllerNamed, KUBE_PROXY, kubeletOn, NO_DEADLINE, SCHEDULER, subjectOf, type Wait } from './act.ts'
 import { isUnschedulable, obstacleOf } from './causes.ts'
-import { endpointChangesBetween, storeSeenByProxy } from './endpoints.ts'
+import { ruleChangesBetween, storeSeenByProxy } from './endpoints.ts'
 import { kubeletWaits } from './kubelet-waits.ts'
+import { isSilent } from './writes.ts'
 
 /** What a controller remembers about each key. */
 function savedStatesOf<State>(world: World, controller: string): readonly (readonly [string, State])[] {
@@ -26,13 +27,17 @@ function savedStatesOf<State>(world: World, controller: string): readonly (reado
 /** The engine stores `renewTime` in a node's Lease only when the kubelet stops renewing it. */
 function heartbeatWaits(world: World): readonly Wait[] {
   const store = storeOf(world)
+  const actor = controllerNamed('node-lifecycle-controller')
+  const observed = new Map(savedStatesOf<ObservedNode>(world, actor.name))
   return (listObjects(store, 'nodes') as readonly Node[]).flatMap((node) => {
     const lease = getObject(store, LEASES, keyFor(LEASE_NAMESPACE, node.metadata.name)) as NodeLease | undefined
     const renewTime = lease?.spec?.renewTime
-    const since = renewTime === undefined ? undefined : instantOf(renewTime)
-    if (since === undefined || readyConditionOf(node)?.status === 'Unknown') return []
+    const heartbeat = renewTime === undefined ? undefined : instantOf(renewTime)
+    if (heartbeat === undefined || isSilent(node)) return []
+    // A controller that has been restarted counts from when it first saw the node.
+    const since = Math.max(heartbeat, observed.get(node.metadata.name)?.since ?? world.now)
     return {
-      actor: controllerNamed('node-lifecycle-controller'),
+      actor,
       reason: { type: 'heartbeat' },
       subject: subjectOf(node),
       since,
@@ -61,15 +66,16 @@ function stabilizationWaits(world: World): readonly Wait[] {
     const replicas = autoscaler?.status?.desiredReplicas ?? 0
     const lastHigh = recommendations.findLast((recommendation) => recommendation.replicas >= replicas)
     if (!autoscaler?.spec || !lastHigh || lastHigh === recommendations.at(-1)) return []
-    if (replicas <= (autoscaler.spec.minReplicas ?? 1)) return []
-    const until = lastHigh.at + scaleDownWindowOf(autoscaler.spec.behavior)
+    const { minReplicas = 1, behavior } = autoscaler.spec
+    if (replicas <= minReplicas || behavior?.scaleDown?.selectPolicy === 'Disabled') return []
+    const until = lastHigh.at + scaleDownWindowOf(behavior)
     return { actor, reason: { type: 'stabilization' }, subject: subjectOf(autoscaler), since: lastHigh.at, until }
   })
 }
 
 function proxyWaits(world: World): readonly Wait[] {
   const until = sharedInformerOf(world, 'kube-proxies').nextSyncAt ?? 0
-  const { added, removed } = endpointChangesBetween(storeSeenByProxy(world), storeOf(world))
+  const { added, removed } = ruleChangesBetween(storeSeenByProxy(world), storeOf(world))
   return [...removed, ...added].map((key) => ({
     actor: KUBE_PROXY,
     reason: { type: 'proxy-sync' },

@@ -1,14 +1,16 @@
 /** Says what a write to the API server means. Routine writes, such as Events, Leases and most statuses, mean nothing. */
-import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../api/object.ts'
+import { controllerOf, isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { SELECTED_NODE_ANNOTATION } from '../../api/well-known-names.ts'
+import type { ReplicaSet as StoredReplicaSet } from '../../controllers/replicaset/replicaset.ts'
 import { getObject, type LoggedChange, listObjects, type Store } from '../../etcd/store.ts'
 import { isNodeReady, type Node, readyConditionOf } from '../../kinds/core/node/node.ts'
 import { conditionOf, isPodActive, isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { PROBE_KINDS, probeOf } from '../../node/kubelet/prober/worker.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { type Act, type Actor, type PodCount, subjectOf, type Write } from './act.ts'
-import { evictionCauseOf, isUnschedulable, obstacleOf, scaleCauseOf } from './causes.ts'
-import { endpointCauseOf, endpointChanges } from './endpoints.ts'
+import { evictionCauseOf, isUnschedulable, obstacleOf, scaleCauseOf, unlistingCauseOf } from './causes.ts'
+import { endpointChanges, hasEndpointFor } from './endpoints.ts'
 
 type WriteAct = Pick<Act, 'action' | 'subject'>
 
@@ -27,8 +29,14 @@ function podCountFor(store: Store, object: KubeObject): PodCount | undefined {
   return { found, wanted: replicaSet.spec?.replicas ?? 1 }
 }
 
-const isDisruptionTarget = (object: KubeObject): boolean =>
-  object.kind === 'Pod' && conditionOf(object as Pod, 'DisruptionTarget')?.status === 'True'
+/** A Pod that its kubelet has evicted keeps the condition, but whoever deletes it later only tidies up. */
+function isDisruptionTarget(object: KubeObject): boolean {
+  const condition = object.kind === 'Pod' ? conditionOf(object as Pod, 'DisruptionTarget') : undefined
+  return condition?.status === 'True' && condition.reason !== 'TerminationByKubelet'
+}
+
+const hasProbe = ({ spec: { initContainers = [], containers } }: Pod): boolean =>
+  [...initContainers, ...containers].some((container) => PROBE_KINDS.some((kind) => probeOf(container, kind)))
 
 function readinessWrite(wasReady: boolean, isReady: boolean): Write | undefined {
   if (wasReady === isReady) return undefined
@@ -39,13 +47,15 @@ function podWrite(before: Pod, after: Pod): Write | undefined {
   if (!before.spec.nodeName && after.spec.nodeName) return { type: 'bind', node: after.spec.nodeName }
   if (!isUnschedulable(before) && isUnschedulable(after)) return { type: 'find-no-node', obstacle: obstacleOf(after) }
   const write = isDeleting(after) ? undefined : readinessWrite(isPodReady(before), isPodReady(after))
-  const hasProbe = after.spec.containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe)
-  return write?.type === 'mark-ready' && !hasProbe ? { ...write, isUnprobed: true } : write
+  return write?.type === 'mark-ready' && !hasProbe(after) ? { ...write, isUnprobed: true } : write
 }
 
+export const isSilent = (node: Node): boolean => readyConditionOf(node)?.status === 'Unknown'
+
 function nodeWrite(before: Node, after: Node): Write | undefined {
-  const fellSilent = isNodeReady(before) && readyConditionOf(after)?.status === 'Unknown'
-  return fellSilent ? { type: 'mark-silent' } : readinessWrite(isNodeReady(before), isNodeReady(after))
+  return !isSilent(before) && isSilent(after)
+    ? { type: 'mark-silent' }
+    : readinessWrite(isNodeReady(before), isNodeReady(after))
 }
 
 function claimWrite(before: PersistentVolumeClaim, after: PersistentVolumeClaim): Write | undefined {
@@ -84,7 +94,7 @@ function replicaSetWrite(before: ReplicaSet, after: ReplicaSet, actor: Actor, st
   if (!failsToCreate(before) && failsToCreate(after)) return { type: 'fail-to-create' }
   const write = scaleWrite(before, after)
   if (write?.type !== 'scale' || actor.name !== 'deployment-controller') return write
-  return { ...write, cause: scaleCauseOf(store, after, write.to > write.from) }
+  return { ...write, cause: scaleCauseOf(store, before as StoredReplicaSet, write.to) }
 }
 
 function writeOfKind(before: KubeObject, after: KubeObject, actor: Actor, store: Store): Write | undefined {
@@ -115,7 +125,7 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
   if (isDeleting(before) && !after) return { type: 'remove' }
   if (!after || (isDeleting(after) && !isDeleting(before)))
     return isDisruptionTarget(before)
-      ? { type: 'evict', cause: evictionCauseOf(before as Pod) }
+      ? { type: 'evict', cause: evictionCauseOf(store, before as Pod) }
       : { type: 'delete', count: countFor(before) }
   const known = writeOfKind(before, after, actor, store) ?? ownerWrite(before, after)
   if (known) return known
@@ -128,25 +138,27 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
 /** The acts are about the Pods, because a slice is only the list that they are on. */
 function endpointActs({ before, after }: LoggedChange, store: Store): readonly WriteAct[] {
   const { added, removed } = endpointChanges(before, after)
-  const actOn = (
-    key: string,
-    type: 'list-endpoint' | 'unlist-endpoint',
-    without: KubeObject | undefined,
-  ): WriteAct => ({
-    action: { type, cause: endpointCauseOf(without, getObject(store, 'pods', key)) },
-    subject: { kind: 'Pod', key },
-  })
-  return [
-    ...removed.map((key) => actOn(key, 'unlist-endpoint', after)),
-    ...added.map((key) => actOn(key, 'list-endpoint', before)),
-  ]
+  const podAt = (key: Key): Pod | undefined => getObject(store, 'pods', key) as Pod | undefined
+  const unlisted = removed.map(
+    (key): WriteAct => ({
+      action: { type: 'unlist-endpoint', cause: unlistingCauseOf(store, (after ?? before)!, podAt(key)) },
+      subject: { kind: 'Pod', key },
+    }),
+  )
+  const listed = added.map(
+    (key): WriteAct => ({
+      action: { type: 'list-endpoint', cause: hasEndpointFor(before, podAt(key)) ? 'readiness' : 'selector' },
+      subject: { kind: 'Pod', key },
+    }),
+  )
+  return [...unlisted, ...listed]
 }
 
 /** `store` is the store before the write. */
 export function actsOfWrite(change: LoggedChange, actor: Actor, store: Store): readonly WriteAct[] {
   const object = (change.after ?? change.before)!
   if (BOOKKEEPING.test(change.resource)) return []
-  if (object.kind === 'EndpointSlice' && actor.role === 'controller') return endpointActs(change, store)
+  if (object.kind === 'EndpointSlice' && actor.name.startsWith('endpointslice')) return endpointActs(change, store)
   const action = writeOf(change, actor, store)
   return action ? [{ action, subject: subjectOf(object) }] : []
 }

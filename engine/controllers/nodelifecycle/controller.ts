@@ -56,7 +56,7 @@ function reconcileNodeLabels(node: Node): readonly Command[] {
   return Object.keys(labels).length > 0 ? [patch('nodes', node, 'strategic', { metadata: { labels } })] : []
 }
 
-interface ObservedNode {
+export interface ObservedNode {
   readonly uid: string
   /** When the controller first observed the node. The grace period never starts earlier. */
   readonly since: Millis

@@ -18,7 +18,7 @@ export const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
   node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? NO_TAINTS
 
 /** Zero if a taint is not tolerated. Undefined if all are tolerated indefinitely. */
-function minTolerationTime(pod: Pod, taints: readonly Taint[]): Millis | undefined {
+export function minTolerationTime(pod: Pod, taints: readonly Taint[]): Millis | undefined {
   let shortest: Millis | undefined
   for (const taint of taints) {
     const toleration = pod.spec.tolerations?.find((one) => tolerates(one, taint))

@@ -67,7 +67,7 @@ const MEMBERS = {
     resources: ['jobs'],
     texts: {
       en: ['Job controller', 'runs Pods until enough succeed'],
-      'zh-cn': ['Job 控制器', '运行 Pod，直到足够多的成功'],
+      'zh-cn': ['Job 控制器', '运行 Pod，直到成功数达标'],
     },
   },
   'cronjob-controller': {
@@ -105,7 +105,7 @@ const MEMBERS = {
     icon: ICONS.loop,
     programs: ['persistent-volume-binder'],
     resources: ['persistentvolumeclaims', 'persistentvolumes'],
-    texts: { en: ['Volume controller', 'matches claims with volumes'], 'zh-cn': ['卷控制器', '为申领匹配卷'] },
+    texts: { en: ['Volume controller', 'matches claims with volumes'], 'zh-cn': ['卷控制器', '为 PVC 匹配 PV'] },
   },
   'claim-protection-controller': {
     icon: ICONS.loop,

@@ -35,6 +35,11 @@ describe('the wording', () => {
       'liveness failed: restarts web-a',
       '存活探测失败：重启 web-a',
     ],
+    [
+      { type: 'notice-exit', reason: 'Completed', isInit: true },
+      'sees that an init container of web-a has finished',
+      '发现 web-a 的 Init 容器已运行完毕',
+    ],
     [{ type: 'restart', container: 'web', cause: 'Unknown' }, 'restarts web-a', '重启 web-a'],
     [
       { type: 'find-no-node', obstacle: 'cpu' },
@@ -49,12 +54,12 @@ describe('the wording', () => {
     [
       { type: 'scale', from: 1, to: 2, cause: { type: 'room', found: 3, most: 4 } },
       'had 3, may have 4: grows web-a to 2',
-      '原有 3，最多 4：把 web-a 增到 2',
+      '原有 3 个，上限 4 个：把 web-a 增到 2',
     ],
     [
       { type: 'scale', from: 3, to: 2, cause: { type: 'spare', ready: 4, least: 3 } },
       'had 4 ready, needs 3: shrinks web-a to 2',
-      '就绪 4，至少 3：把 web-a 减到 2',
+      '4 个就绪，只需 3 个：把 web-a 减到 2',
     ],
   ])('of %o has its reason, if that is known', (action, english, chinese) => {
     expect([EN, ZH_CN].map((wording) => actText(wording, [act(action)]))).toEqual([english, chinese])
@@ -75,7 +80,12 @@ describe('the wording', () => {
 
   test('names no node if the Pods go to several', () => {
     const acts = ['a', 'b'].map((name) => act({ type: 'bind', node: `node-${name}` }, name))
-    expect(actText(EN, acts)).toBe('chooses nodes for a and b')
+    expect([actText(EN, acts), actText(ZH_CN, acts)]).toEqual(['chooses nodes for a and b', '为 a 和 b 选择节点'])
+  })
+
+  test('has the right plural of a kind', () => {
+    const acts = ['a', 'b', 'c'].map((key) => ({ ...act({ type: 'create' }), subject: { kind: 'NetworkPolicy', key } }))
+    expect(actText(EN, acts)).toBe('creates 3 NetworkPolicies')
   })
 
   test.each([

@@ -7,7 +7,7 @@ interface Reasons {
   readonly obstacles: Readonly<Record<Obstacle, string>>
   readonly evictions: Readonly<Record<EvictionCause, string>>
   readonly unlistings: Readonly<Record<Exclude<EndpointCause, 'readiness'>, string>>
-  /** By the probe that has failed, the reason of an exit, or `deletion`. */
+  /** By the probe that has failed, the reason of an exit, `image` or `deletion`. */
   readonly stops: Readonly<Record<string, string>>
 }
 
@@ -16,6 +16,7 @@ const EN: Reasons = {
   scale(cause) {
     if (cause.type === 'replicas') return `wants ${cause.replicas}`
     if (cause.type === 'recreate') return 'old Pods go first'
+    if (cause.type === 'unready') return 'unready Pods go first'
     return cause.type === 'room'
       ? `had ${cause.found}, may have ${cause.most}`
       : `had ${cause.ready} ready, needs ${cause.least}`
@@ -30,12 +31,18 @@ const EN: Reasons = {
     cordon: 'nodes are cordoned',
     taint: 'nodes are tainted',
   },
-  evictions: { taint: 'time is up', preemption: 'needs the room', 'node-gone': 'its node is gone' },
+  evictions: {
+    taint: 'time is up',
+    untolerated: 'taint is not tolerated',
+    preemption: 'needs the room',
+    'node-gone': 'its node is gone',
+  },
   unlistings: { selector: 'labels do not match', deletion: 'Pod was deleted' },
   stops: {
     liveness: 'liveness failed',
     startup: 'startup probe failed',
     deletion: 'Pod was deleted',
+    image: 'new image',
     Error: 'it crashed',
     OOMKilled: 'it ran out of memory',
     Completed: 'it exited',
@@ -47,26 +54,33 @@ const ZH_CN: typeof EN = {
   scale(cause) {
     if (cause.type === 'replicas') return `应有 ${cause.replicas} 个`
     if (cause.type === 'recreate') return '先停掉旧 Pod'
+    if (cause.type === 'unready') return '先停掉未就绪的 Pod'
     return cause.type === 'room'
-      ? `原有 ${cause.found}，最多 ${cause.most}`
-      : `就绪 ${cause.ready}，至少 ${cause.least}`
+      ? `原有 ${cause.found} 个，上限 ${cause.most} 个`
+      : `${cause.ready} 个就绪，只需 ${cause.least} 个`
   },
   obstacles: {
     cpu: '剩余 CPU 不足',
     memory: '剩余内存不足',
     volume: '访问不到它的卷',
-    claim: '它的申领还没有卷',
+    claim: '它的 PVC 还没有卷',
     spread: 'Pod 必须分散',
     selector: '标签都不匹配',
     cordon: '节点已封锁',
     taint: '节点有污点',
   },
-  evictions: { taint: '等待时间已到', preemption: '需要腾出位置', 'node-gone': '节点已不存在' },
+  evictions: {
+    taint: '等待时间已到',
+    untolerated: '不容忍该污点',
+    preemption: '需要腾出位置',
+    'node-gone': '节点已不存在',
+  },
   unlistings: { selector: '标签不匹配', deletion: 'Pod 已被删除' },
   stops: {
     liveness: '存活探测失败',
     startup: '启动探测失败',
     deletion: 'Pod 已被删除',
+    image: '镜像已更改',
     Error: '容器崩溃',
     OOMKilled: '内存耗尽',
     Completed: '容器已退出',

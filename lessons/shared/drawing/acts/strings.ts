@@ -2,6 +2,8 @@
  * The messages of actors, in English and Chinese. Each continues the actor's name, as in "Scheduler chooses node-1 for web D". `what`
  * names the objects of the act. `sizes.ts` has room for about 50 letters.
  */
+
+import { pluralOfKind } from '#engine/api/plural-of-kind.ts'
 import type { Action, WaitReason } from '#engine/cluster/acts/act.ts'
 import type { DrawingLanguage } from '../descriptions.ts'
 import { REASONS } from './reasons.ts'
@@ -17,6 +19,8 @@ type WaitTexts = {
 /** Puts the reason before an action, if it is known. */
 const enReason = (reason: string | undefined): string => (reason ? `${reason}: ` : '')
 const zhReason = (reason: string | undefined): string => (reason ? `${reason}：` : '')
+
+const enContainer = (pod: string, isInit = false): string => (isInit ? `an init container of ${pod}` : pod)
 
 const isPullFailure = (reason: string): boolean => reason === 'ErrImagePull'
 
@@ -66,12 +70,13 @@ const EN = {
         ? `${what} is not ready: notes that in the list`
         : `${enReason(cause && REASONS.en.unlistings[cause])}takes ${what} off the list`,
     receive: (what) => `learns that ${what} should run here`,
-    start: (what) => `starts ${what}`,
+    start: (what, { isInit }) => `starts ${enContainer(what, isInit)}`,
     restart: (what, { cause }) => `${enReason(cause && REASONS.en.stops[cause])}restarts ${what}`,
     'fail-to-start': (what, { reason }) =>
       isPullFailure(reason) ? `cannot pull the image of ${what}` : `cannot start ${what}`,
     'find-unready': (what) => `probes ${what}: it is not ready yet`,
-    'notice-exit': (what, { reason }) => `sees that ${what} ${EXITS[reason]?.en ?? 'has crashed'}`,
+    'notice-exit': (what, { reason, isInit }) =>
+      `sees that ${enContainer(what, isInit)} ${EXITS[reason]?.en ?? 'has crashed'}`,
     'probe-pass': (what, { probe }) => `probes ${what}: ${PROBES[probe].en} passes`,
     'probe-fail': (what, { probe, failures, threshold }) =>
       `probes ${what}: ${PROBES[probe].en} fails, ${failures} of ${threshold}`,
@@ -101,10 +106,10 @@ const EN = {
     stabilization: (_what, left) => `wants fewer Pods, but waits for ${left}`,
     'proxy-sync': (what, left) => `learns about ${what} only in ${left}`,
   } satisfies WaitTexts as WaitTexts,
-  /** In place of a node's name, if the Pods of one step go to several. */
-  nodes: 'nodes',
+  /** For the Pods of one step, if they go to several nodes. */
+  bindSeveral: (what: string) => `chooses nodes for ${what}`,
   pair: (first: string, second: string) => `${first} and ${second}`,
-  many: (count: number, kind: string) => `${count} ${kind}s`,
+  many: (count: number, kind: string) => `${count} ${pluralOfKind(kind)}`,
   seconds: (seconds: number) => `${seconds} s`,
   stopped: 'is not running',
   after: (input: string) => `after “${input}”`,
@@ -118,7 +123,7 @@ const ZH_CN: typeof EN = {
   acts: {
     create: (what, { count }) => `${zhReason(count && REASONS['zh-cn'].count(count))}创建 ${what}`,
     delete: (what, { count }) => `${zhReason(count && REASONS['zh-cn'].count(count))}删除 ${what}`,
-    'add-version': (what) => `模板变了：新建 ReplicaSet（${what}）`,
+    'add-version': (what) => `新的模板：新建 ReplicaSet（${what}）`,
     'fail-to-create': () => '请求创建 Pod，却被 API 服务器拒绝',
     evict: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].evictions[cause])}驱逐（删除）${what}`,
     'delete-node': (what) => `实例已不存在：删除 ${what}`,
@@ -147,11 +152,12 @@ const ZH_CN: typeof EN = {
         ? `${what} 未就绪：在列表中注明`
         : `${zhReason(cause && REASONS['zh-cn'].unlistings[cause])}把 ${what} 移出列表`,
     receive: (what) => `得知 ${what} 应在这里运行`,
-    start: (what) => `启动 ${what}`,
+    start: (what, { isInit }) => `启动 ${what}${isInit ? ' 的 Init 容器' : ''}`,
     restart: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].stops[cause])}重启 ${what}`,
     'fail-to-start': (what, { reason }) => (isPullFailure(reason) ? `拉取不到 ${what} 的镜像` : `无法启动 ${what}`),
     'find-unready': (what) => `探测 ${what}：尚未就绪`,
-    'notice-exit': (what, { reason }) => `发现 ${what} ${EXITS[reason]?.['zh-cn'] ?? '已崩溃'}`,
+    'notice-exit': (what, { reason, isInit }) =>
+      `发现 ${what} ${isInit ? '的 Init 容器' : ''}${EXITS[reason]?.['zh-cn'] ?? '已崩溃'}`,
     'probe-pass': (what, { probe }) => `${what} 通过了${PROBES[probe]['zh-cn']}探测`,
     'probe-fail': (what, { probe, failures, threshold }) =>
       `${what} 的${PROBES[probe]['zh-cn']}探测失败（${failures}/${threshold}）`,
@@ -182,7 +188,7 @@ const ZH_CN: typeof EN = {
     stabilization: (_what, left) => `想减少 Pod，但还要等 ${left}`,
     'proxy-sync': (what, left) => `规则滞后，${left}后才得知 ${what} 的变化`,
   },
-  nodes: '节点',
+  bindSeveral: (what) => `为 ${what} 选择节点`,
   pair: (first, second) => `${first} 和 ${second}`,
   many: (count, kind) => `${count} 个 ${kind}`,
   seconds: (seconds) => `${seconds} 秒`,

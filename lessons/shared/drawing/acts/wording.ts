@@ -26,21 +26,23 @@ function subjectsText({ language, nameOf }: Wording, subjects: readonly Subject[
 /** A ReplicaSet names each of its Pods after itself. */
 const GENERATED_SUFFIX = /-\w+$/
 
-/** The first action stands for all, except that Pods may go to different nodes, and that a count is true of only one owner. */
-function commonAction({ language }: Wording, acts: readonly Act[]): Action {
+/** The first action stands for all, except that a count is true of only one owner. */
+function commonAction(acts: readonly Act[]): Action {
   const { action } = acts[0]!
   const owners = unique(acts.map(({ subject }) => subject.key.replace(GENERATED_SUFFIX, '')))
-  if ((action.type === 'create' || action.type === 'delete') && owners.length > 1) return { type: action.type }
-  const nodes = unique(acts.flatMap(({ action }) => (action.type === 'bind' ? action.node : [])))
-  return nodes.length > 1 ? { type: 'bind', node: ACT_STRINGS[language].nodes } : action
+  return (action.type === 'create' || action.type === 'delete') && owners.length > 1 ? { type: action.type } : action
 }
 
 /** The acts are those of one actor in one step. */
 export function actText(wording: Wording, acts: readonly Act[]): string {
-  const action = commonAction(wording, acts)
-  const text = ACT_STRINGS[wording.language].acts[action.type] as (what: string, action: Action) => string
+  const strings = ACT_STRINGS[wording.language]
   const subjects = acts.map(({ subject }) => subject)
-  return text(subjectsText(wording, subjects), action)
+  const what = subjectsText(wording, subjects)
+  const nodes = unique(acts.flatMap(({ action }) => (action.type === 'bind' ? action.node : [])))
+  if (nodes.length > 1) return strings.bindSeveral(what)
+  const action = commonAction(acts)
+  const text = strings.acts[action.type] as (what: string, action: Action) => string
+  return text(what, action)
 }
 
 const twoDigits = (number: number): string => String(number).padStart(2, '0')

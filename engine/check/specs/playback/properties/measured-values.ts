@@ -1,4 +1,6 @@
 /** Finds what a condition measures in one state: the numbers that it compares, with their thresholds, and the answers to its questions. */
+
+import { pluralOfKind } from '../../../../api/plural-of-kind.ts'
 import { bodyOf } from '../../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../../conditions/expression.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
@@ -9,7 +11,6 @@ import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { isErrorValue } from '../../../../lang/cel/values.ts'
 import { formatDuration, parseDuration } from '../../../../std/duration.ts'
 import { groupBy } from '../../../../std/group-by.ts'
-import { pluralOfKind } from '../../../model/check-result.ts'
 import type { MeasuredValue, Sentence, Threshold } from '../../../model/recorded-run.ts'
 import { derivationOf, listedKind } from '../../causes/breaches/counts.ts'
 import { type ExplanationScope, scopesOf } from '../../explain/explain.ts'

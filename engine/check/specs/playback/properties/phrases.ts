@@ -1,5 +1,6 @@
 /** Puts the common forms of a CEL condition into words. Any other form has no phrase, and is shown as code. */
 
+import { pluralOfKind } from '../../../../api/plural-of-kind.ts'
 import { kindNamed } from '../../../../conditions/functions/library.ts'
 import {
   ALLOW_LIST_METHODS,
@@ -12,7 +13,6 @@ import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { chineseDuration } from '../../../../std/chinese-duration.ts'
 import { formatDuration } from '../../../../std/duration.ts'
 import type { Millis } from '../../../../std/time.ts'
-import { pluralOfKind } from '../../../model/check-result.ts'
 import type { Sentence } from '../../../model/recorded-run.ts'
 import { percentileName } from '../../causes/words/requests.ts'
 

@@ -60,7 +60,7 @@ const ZH_CN: typeof EN = {
   added: '新增',
   applies: '当前',
   writers: {
-    kubectl: { name: 'kubectl apply', job: '逐个比较字段，但只在你运行它时' },
+    kubectl: { name: 'kubectl apply', job: '只在你运行它时才逐个比较字段' },
     server: { name: 'API 服务器', job: '对照集群中的对象检查每次写入' },
     other: '另一个写入者',
   },

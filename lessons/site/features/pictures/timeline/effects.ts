@@ -7,10 +7,10 @@ import type { Event, Pod } from '#engine/api/types.generated.ts'
 import { SERVICE_NAME_LABEL } from '#engine/api/well-known-names.ts'
 import { type Actor, controllerNamed, KUBE_PROXY, kubeletOn, SCHEDULER } from '#engine/cluster/acts/act.ts'
 import { writerOf } from '#engine/cluster/acts/acts.ts'
-import { endpointChanges, readyPodsIn } from '#engine/cluster/acts/endpoints.ts'
+import { endpointChanges, readyPodsIn, slicesSeenByProxy } from '#engine/cluster/acts/endpoints.ts'
 import type { Fact } from '#engine/cluster/fact.ts'
-import { sharedInformerOf, storeOf, type World } from '#engine/cluster/world.ts'
-import { changesSince, collectionOf, type LoggedChange } from '#engine/etcd/store.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { changesSince, type LoggedChange } from '#engine/etcd/store.ts'
 import { getSorted } from '#engine/std/sorted.ts'
 import { visitDifferences } from '#engine/std/sorted-differences.ts'
 import type { Transition } from '../replay.ts'
@@ -78,9 +78,6 @@ function sandboxEffects({ machines }: World, node: string, uid: string): readonl
   const ids = [`Pod ${key}`]
   return [{ action: 'sandbox', actor: kubeletOn(node), kind: 'Pod', key, reactsTo: ids, concerns: ids }]
 }
-
-export const slicesSeenByProxy = (world: World) =>
-  collectionOf(sharedInformerOf(world, 'kube-proxies').seen, 'endpointslices.discovery.k8s.io').objects
 
 function proxyEffects({ before, after }: Transition): readonly Effect[] {
   const effects: Effect[] = []
