@@ -33,16 +33,19 @@ function group(name: string, priority: number, paths: readonly string[]): ChunkG
 /** `engine` draws the first frame, and `terminal` answers the first command. Some scenes need the others. */
 export const WORKER_CHUNKS: readonly ChunkGroup[] = [
   // The worker's entry point imports these. Inside `engine`, they would delay the download of all parts.
-  group('calls', 10, ['lessons/site/platform/worker-server.ts', 'lessons/site/platform/failures.ts']),
-  group('engine', 9, ['lessons/site/session/worker/service.ts']),
-  group('terminal', 8, [
+  group('calls', 12, ['lessons/site/platform/worker-server.ts', 'lessons/site/platform/failures.ts']),
+  group('engine', 11, ['lessons/site/session/worker/service.ts']),
+  group('terminal', 10, [
     'lessons/site/session/worker/lazy/scenes.ts',
     'lessons/site/features/terminal/queries.ts',
     'lessons/site/features/inspector/queries.ts',
     'engine/parts/terminal.ts',
   ]),
+  // The map and the figures both tell who acts, and a lesson may open with only one of them.
+  group('acts', 9, ['lessons/shared/drawing/acts/steps.ts', 'engine/cluster/acts/waits.ts']),
   // A lesson may open with the map, which shares a few modules with the large groups below and must not load them.
-  group('map-objects', 7, ['lessons/site/features/map/queries.ts']),
+  group('map-objects', 8, ['lessons/site/features/map/queries.ts']),
+  group('stored-states', 7, ['lessons/site/session/worker/stored-states.ts']),
   group('uncommon', 6, ['lessons/site/session/worker/lazy/uncommon.ts']),
   group('network', 5, ['engine/parts/network.ts']),
   group('programs', 4, ['engine/parts/programs.ts']),
@@ -78,6 +81,7 @@ export const PAGE_CHUNKS: readonly ChunkGroup[] = [
     'lessons/site/features/pictures/ControllerBox.tsx',
     'lessons/site/ui/cluster/workload-tones.ts',
     'lessons/site/platform/read-json.ts',
+    'lessons/site/screens/layout/lazy-search.ts',
     'engine/grading/exit-comment.ts',
     'engine/std/duration.ts',
     'engine/std/lists.ts',
