@@ -94,6 +94,8 @@ export type Write =
   | { readonly type: 'mark-ready'; readonly isUnprobed?: true }
   /** Sets the condition `Ready` of a node to `Unknown`, because its heartbeats have stopped. */
   | { readonly type: 'mark-silent' }
+  /** Sets or clears `spec.unschedulable` of a node. */
+  | { readonly type: 'cordon' | 'uncordon' }
   /** Adds a Pod to the ready endpoints of a Service, or takes it out. */
   | { readonly type: 'list-endpoint' | 'unlist-endpoint'; readonly cause?: EndpointCause | undefined }
 

@@ -53,6 +53,8 @@ function podWrite(before: Pod, after: Pod): Write | undefined {
 export const isSilent = (node: Node): boolean => readyConditionOf(node)?.status === 'Unknown'
 
 function nodeWrite(before: Node, after: Node): Write | undefined {
+  const isCordoned = Boolean(after.spec?.unschedulable)
+  if (isCordoned !== Boolean(before.spec?.unschedulable)) return { type: isCordoned ? 'cordon' : 'uncordon' }
   return !isSilent(before) && isSilent(after)
     ? { type: 'mark-silent' }
     : readinessWrite(isNodeReady(before), isNodeReady(after))
@@ -129,6 +131,8 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
       : { type: 'delete', count: countFor(before) }
   const known = writeOfKind(before, after, actor, store) ?? ownerWrite(before, after)
   if (known) return known
+  // An eviction sets this condition just before it deletes the Pod, and the deletion is the act.
+  if (isDisruptionTarget(after) && !isDisruptionTarget(before)) return undefined
   // A user also changes labels and data. Of a controller's other writes, only those of a spec are news, and a node's taints only
   // repeat its conditions.
   const hasNewSpec = after.kind !== 'Node' && !jsonEquals(specOf(before), specOf(after))

@@ -72,9 +72,9 @@ const part = ({ kind, name, caption, status, tone = 'normal', lines, mountsVolum
     ),
   )
 
-/** Pods differ at the end of their names, so a long name loses its middle. */
+/** Pods differ at the end of their names, so a long name loses its middle. An ellipsis of its own goes with it, or there would be two. */
 function podName(name: string): ComponentChildren {
-  const start = /^.+(?=[-…]\w{1,5}$| \w{1,2}$)/.exec(name)?.[0] ?? ''
+  const start = /^.+(?=-\w{1,5}$| \w{1,2}$)|^.+…(?=\w{1,5}$)/.exec(name)?.[0] ?? ''
   return el('span.drawing-name.is-split', el('span', start), el('span', name.slice(start.length)))
 }
 

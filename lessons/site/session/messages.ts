@@ -115,6 +115,8 @@ export interface Frame extends TerminalFrame {
   /** The state of "Catch up to here". It stays `ended` until the next action. */
   readonly catchUp?: 'running' | 'ended'
   readonly undoable: boolean
+  /** The user has done more than read, so the map has something to tell. */
+  readonly hasInput: boolean
   readonly redoable: boolean
   readonly traffic?: readonly SourceStatus[]
   /** Absent if unchanged since the last frame. */

@@ -63,6 +63,8 @@ const EN = {
     'mark-ready': (what, { isUnprobed }) => `${isUnprobed ? 'runs, and has no probe: ' : ''}marks ${what} as ready`,
     'mark-not-ready': (what) => `marks ${what} as not ready`,
     'mark-silent': (what) => `heard nothing from ${what}: marks it not ready`,
+    cordon: (what) => `cordons ${what}: it gets no new Pods`,
+    uncordon: (what) => `uncordons ${what}: it can get new Pods`,
     'list-endpoint': (what, { cause }) =>
       `${cause === 'selector' ? 'labels match' : 'now ready'}: adds ${what} to the list`,
     'unlist-endpoint': (what, { cause }) =>
@@ -146,6 +148,8 @@ const ZH_CN: typeof EN = {
     'mark-ready': (what, { isUnprobed }) => `${isUnprobed ? '已运行且没有探针：' : ''}把 ${what} 标记为就绪`,
     'mark-not-ready': (what) => `把 ${what} 标记为未就绪`,
     'mark-silent': (what) => `一直没有 ${what} 的心跳：标记为未就绪`,
+    cordon: (what) => `封锁 ${what}：不再接收新 Pod`,
+    uncordon: (what) => `解除 ${what} 的封锁：可以接收新 Pod`,
     'list-endpoint': (what, { cause }) => `${cause === 'selector' ? '标签匹配' : '已就绪'}：把 ${what} 加入列表`,
     'unlist-endpoint': (what, { cause }) =>
       cause === 'readiness'

@@ -14,6 +14,7 @@ import { useContext, useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { PageKind } from '../../session/page-kind.ts'
 import { useIsDump, useUiState } from '../../session/use-ui-state.ts'
 import { OffersWhy } from '../../session/why.ts'
+import { withoutClues } from './acts/actors.ts'
 import { MapActs } from './acts/MapActs.tsx'
 import { divided, undivided } from './acts/room.ts'
 import { useMapScene } from './acts/use-map-scene.ts'
@@ -78,7 +79,7 @@ export function ClusterMap(props: MapProps & { readonly pane: RefObject<HTMLElem
     [context, room, step],
   )
   if (!drawing) return <p class="opening">{scene === 'failed' ? strings.paneNotLoaded : strings.opening}</p>
-  const shownActivity = hidesClues && !activity?.input ? undefined : activity
+  const shownActivity = hidesClues && activity ? withoutClues(activity) : activity
   return (
     <div class="map-and-actors" data-actors={room!.actors}>
       {drawing}

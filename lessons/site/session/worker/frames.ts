@@ -13,6 +13,7 @@ import { editorIn } from '#engine/shell/commands/editors.ts'
 import { isIdle } from '#engine/shell/state.ts'
 import { lazyPart } from '#engine/std/part.ts'
 import { getSorted, lastKey, sortedEntries } from '#engine/std/sorted.ts'
+import { lastInputOf } from '../../features/map/acts/input.ts'
 import { sceneOf } from '../../ui/cluster/scene.ts'
 import type { Frame, TerminalFrame, TerminalName, TerminalSearch } from '../messages.ts'
 import { activityOf } from './activity.ts'
@@ -124,6 +125,7 @@ function baseFrame(
     ...(viewedTime === undefined ? shownEditor(viewedWorld, sent.editingIn) : { editing: undefined }),
     search: oldestSearchIn(history.world),
     undoable: canUndo(history),
+    hasInput: lastInputOf(history) !== undefined,
     redoable: undone.length > 0,
   }
 }

@@ -54,6 +54,9 @@ export function stepActors(language: Language, { steps, isActing, now }: MapActi
   })
 }
 
+/** For a learner who is to find a fault. A wait would name the fault, so only the steps after their own input are left. */
+export const withoutClues = (activity: MapActivity): MapActivity => ({ ...activity, waits: [] })
+
 /** A wait that is over in a moment is not worth a countdown. */
 const MIN_WAIT = 500
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { cluster } from '#engine/index.ts'
 import { advance, beginSession, enter, fastForward, undo } from '../../../session/worker/session.ts'
-import { stepActors, waitingActors } from './actors.ts'
+import { stepActors, waitingActors, withoutClues } from './actors.ts'
 import { onlyReads } from './input.ts'
 import { afterStep, NO_PROGRESS, steppedTo, withScenes } from './progress.ts'
 import { divided } from './room.ts'
@@ -44,6 +44,24 @@ describe('the steps after a command', () => {
     const rest = scenesOf(session, known)
     expect(rest.map(({ activity }) => activity.steps.length)).toEqual([5, 6])
     expect(scenesOf(session, rest.at(-1).activity)).toMatchObject([{ activity: { isActing: false } }])
+  })
+
+  test('are all told, also if one fact has more of them than an answer plays', () => {
+    const kinds = ['configmap', 'serviceaccount']
+    const line = Array.from({ length: 9 }, (_, index) => `kubectl create ${kinds[index % 2]} item-${index}`).join('; ')
+    const session = afterLine(line, 5000, { ...beginSession('test', 1, WEB.world()), speed: 0 })
+    const scenes = scenesOf(session)
+    expect(scenes).toHaveLength(6)
+    expect(presentOf(session, scenes.at(-1).activity).steps).toHaveLength(9)
+  })
+
+  test('tell a drain as a cordon and evictions', () => {
+    expect(said(stepActors('en', presentOf(afterLine('kubectl drain node-1')))).slice(0, 2)).toEqual([
+      'You: cordons node-1: it gets no new Pods',
+      expect.stringMatching(/^You: evicts/),
+    ])
+    const uncordoned = afterLine('kubectl uncordon node-1', 500, afterLine('kubectl cordon node-1'))
+    expect(said(stepActors('en', presentOf(uncordoned)))).toEqual(['You: uncordons node-1: it can get new Pods'])
   })
 
   test('are held back while they may still grow, unless the cluster is paused', () => {
@@ -91,6 +109,14 @@ test('a silent node is a countdown on the node controller', () => {
   const activity = presentOf(afterLine('poweroff node-1', 20_000))
   expect(said(waitingActors('en', activity))).toEqual([expect.stringMatching(/^Node controller: .*node-1.* \d+ s$/)])
   expect(waitingActors('en', { ...activity, now: activity.now + 60_000 })).toEqual([])
+})
+
+test('a Pod that fits no node is a wait without a countdown, which a drill does not give away', () => {
+  const activity = presentOf(afterLine('kubectl cordon node-1 node-2 && kubectl run late --image=nginx'))
+  const boxes = waitingActors('en', { ...activity, now: activity.now + 3_600_000 })
+  expect(said(boxes)).toEqual([expect.stringMatching(/^Scheduler: .*no node fits late$/)])
+  expect(boxes[0].actor.timeLeft).toBeUndefined()
+  expect(waitingActors('en', withoutClues(activity))).toEqual([])
 })
 
 test.each([

@@ -53,6 +53,16 @@ const withSteps = (earlier: readonly ActStep[], added: readonly StepInRun[]): re
   [...earlier, ...added.map(({ number, acts }) => ({ number, acts }))].slice(-MAX_STEPS)
 
 /**
+ * The number of steps that each scene tells. The next answer starts after the last scene's facts, so that scene also lists the further
+ * steps that have begun by then, such as the remaining objects of one `kubectl apply`.
+ */
+function stepCountsToPlay(steps: readonly StepInRun[]): readonly number[] {
+  let last = Math.min(MAX_SCENES, steps.length)
+  while (last < steps.length && steps[last]!.before.factCount < steps[last - 1]!.after.factCount) last++
+  return [...steps.slice(1, MAX_SCENES).map((_, index) => index + 1), last]
+}
+
+/**
  * Returns a scene for each of the next steps, or else one scene of the present. Returns undefined while a step may still grow, so that
  * "creates 2 Pods" is not told as two steps.
  */
@@ -86,5 +96,5 @@ export function nextScenes(session: Session, { topic, known, plays }: SceneReque
   if (!isWanted || settling || lag > MAX_LAG) return [sceneOf(present, steps.length, false)]
   const isGrowing = steps.some(({ acts }) => present.now - acts.at(-1)!.at <= IMMEDIATE)
   if (isGrowing && speed > 0 && lag < MAX_HOLD) return undefined
-  return steps.slice(0, MAX_SCENES).map(({ after }, index) => sceneOf(after, index + 1, true))
+  return stepCountsToPlay(steps).map((count) => sceneOf(steps[count - 1]!.after, count, true))
 }

@@ -34,7 +34,7 @@ function useEmptyScene(topic: Topic | undefined): MapScene | undefined {
   const scene = useScene()
   const whole = useUiState((state) => state.scene)
   const isTroubled = whole?.members !== undefined || whole?.pods.some(({ isUnhealthy }) => isUnhealthy) === true
-  const isInUse = useUiState(({ frame }) => Boolean(frame?.traffic?.length || frame?.undoable))
+  const isInUse = useUiState(({ frame }) => Boolean(frame?.traffic?.length || frame?.hasInput))
   const isSimple = !(useIsDump() || isTroubled || isInUse || topic)
   return useMemo(() => {
     if (!scene || !isSimple || hasContent(scene)) return undefined
@@ -70,6 +70,9 @@ export function useMapScene(isVisible: boolean, topic: Topic | undefined, showsA
   // "Catch up to here" replaces the cluster without a command.
   const catchUp = useUiState(({ frame }) => frame?.catchUp)
   useEffect(() => void (catchUp && interrupt(true)), [catchUp])
+
+  // The scenes that are being played lack the fields of a new topic.
+  useEffect(() => setProgress((last) => ({ ...last, mode: 'live' })), [topic])
 
   async function ask(): Promise<readonly MapScene[] | undefined> {
     if (getState().dump) return [{ objects: await dumpQueries.objects() }]
