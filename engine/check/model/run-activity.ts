@@ -22,7 +22,7 @@ export interface RecordedAct extends Involvement {
 
 export interface RecordedWait extends Involvement {
   readonly reason: WaitReason
-  /** The ends of the countdown. */
+  /** The ends of the countdown. A wait without one has `NO_DEADLINE` as its `until`. */
   readonly since: Millis
   readonly until: Millis
   /** When the actor was first seen to wait, which may be after `since`. */

@@ -26,11 +26,12 @@ const hasNotes = memoize(({ pods }: RunFrames): boolean =>
   pods.some(({ changes }) => changes.some(({ state }) => state?.note)),
 )
 
-/** Undefined until a workload has had Pods of two revisions. */
+/** Undefined while a workload has only one revision. One that has had no Pod yet is about to get its first, and so is the new one. */
 export function versionOf({ run, frame }: DrawnFrame, revision: string): 'old' | 'new' | undefined {
   const own = revisionsOf(run.frames).filter(
     (one) => one.frame <= frame && one.revision.split(' ')[0] === revision.split(' ')[0],
   )
+  if (own.length > 0 && own.every((one) => one.revision !== revision)) return 'new'
   if (own.length < 2) return undefined
   return own.at(-1)!.revision === revision ? 'new' : 'old'
 }

@@ -46,6 +46,7 @@ const TELLING: readonly ActivityType[] = [
   'toleration',
   'mark-silent',
   'find-no-node',
+  'node',
   'stabilization',
   'proxy-sync',
   'evict',

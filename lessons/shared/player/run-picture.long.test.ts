@@ -3,7 +3,9 @@ import { renderToString } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
 import { playPlan } from '#engine/check/specs/playback/play.ts'
 import { fault, ONE_READY, PLAN, PROBED, STORIES, sourceOf, web } from '#engine/check/specs/playback/story/fixtures.ts'
+import { NO_DEADLINE } from '#engine/cluster/acts/act.ts'
 import '#engine/parts/index.ts'
+import { stepText } from '../drawing/acts/act-list.ts'
 import { layoutOf } from '../drawing/layout.ts'
 import { itemsOf } from '../drawing/model.ts'
 import { roomIn, speakersAt, withActors } from './drawn-cast.ts'
@@ -126,4 +128,24 @@ test('acts of one kind share a step, the steps count from 1, and the routine of 
 test('a controller that a fault hits has a box already, and is no actor', () => {
   const marker = { type: 'fault', at: 0, fault: { type: 'WatchDelay', target: 'replicaset-controller' } }
   expect(centralOf({ ...ROLLOUT, markers: [marker] })).not.toContain('replicaset-controller')
+})
+
+test('the scheduler waits for a node without a countdown, and is drawn even if it has no act in the run', () => {
+  const steps = [{ run: 'kubectl cordon node-1 node-2; kubectl scale deploy/web --replicas=2' }]
+  const run = recorded({ steps, expect: ONE_READY }, web())
+  expect(run.activity.waits).toMatchObject([{ reason: { type: 'node' }, until: NO_DEADLINE, endedAt: NO_DEADLINE }])
+  const scheduler = actorsIn(pictureAt(run, run.frames.times.at(-1))).find(({ name }) => name === 'Scheduler')
+  expect(scheduler.actor).toMatchObject({ state: 'waiting', timeLeft: undefined })
+  expect(scheduler.status).not.toMatch(/\d:\d\d/)
+  expect(centralOf({ ...run, activity: { ...run.activity, acts: [] } })).toEqual(['scheduler'])
+})
+
+test('a ReplicaSet that gets its first Pod is not called old', () => {
+  const strategy = { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }
+  const steps = [...RESTART, { run: 'sleep 20' }, ...RESTART]
+  const run = recorded({ steps, expect: [{ always: 'pods.size() < 9' }] }, web({ spec: { strategy } }))
+  const cast = castOf(run, { central: 2, hasKubelets: false })
+  const growth = cast.steps.findLast(({ acts: [{ action }] }) => action.type === 'scale' && action.from === 0)
+  const at = { run, frame: frameAtTime(run, growth.at), now: growth.at, language: 'en' }
+  expect(stepText(speakersAt(at, cast, drawingOf(run, at.frame, 'en')), growth)).toContain('the new ReplicaSet')
 })

@@ -1,5 +1,4 @@
 /** Records what the parts of Kubernetes do and wait for in a run. It only listens, and only while a run is recorded for the player. */
-
 import { type Actor, NO_DEADLINE, type Subject, type Wait } from '../../../../cluster/acts/act.ts'
 import { actsOf } from '../../../../cluster/acts/acts.ts'
 import { storeSeenByProxy } from '../../../../cluster/acts/endpoints.ts'
