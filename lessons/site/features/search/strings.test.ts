@@ -46,7 +46,7 @@ test('a plan lists its faults with their masked targets, and an instant fault ha
     inBoth((strings) => planText({ plan: { seed: 1, faults }, maskedTargets: ['***', 'node-1'] }, strings)),
   ).toEqual([
     'PodDeletion *** at 1s · NodeCrash node-1 at 2s for 5s',
-    '1s 时对 *** 注入 PodDeletion · 2s 时对 node-1 注入 NodeCrash，持续 5s',
+    '第 1 秒对 *** 注入 PodDeletion · 第 2 秒对 node-1 注入 NodeCrash，持续 5 秒',
   ])
 })
 

@@ -1,4 +1,5 @@
 /** The texts of a search. */
+import { chineseDuration } from '#engine/std/chinese-duration.ts'
 import { formatDuration } from '#engine/std/duration.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { Bound, ShownRun } from './state.ts'
@@ -11,6 +12,8 @@ const grouped = (count: number): string => NUMBER_FORMAT.format(count)
 const counted = (count: number, noun: string): string => `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`
 
 export const timeText = (time: Millis): string => formatDuration(Math.round(time / 100) * 100).replace(/m0s$/, 'm')
+
+const chineseTimeText = (time: Millis): string => chineseDuration(timeText(time))
 
 const EN = {
   deploying: 'Deploying the manifests…',
@@ -112,7 +115,7 @@ const ZH_CN: typeof EN = {
   results: { passed: '通过', failed: '失败', incomplete: '不完整' },
   noFaults: (seed) => `未额外注入故障，种子为 ${seed}`,
   fault: (kind, target, at, duration) =>
-    `${timeText(at)} 时对 ${target} 注入 ${kind}${duration > 0 ? `，持续 ${timeText(duration)}` : ''}`,
+    `第 ${chineseTimeText(at)}对 ${target} 注入 ${kind}${duration > 0 ? `，持续 ${chineseTimeText(duration)}` : ''}`,
   shrunk: (from, to) => `故障从 ${from} 个收缩到 ${to} 个`,
   playOnlyRun: '回放这次运行',
   playing: (title) => `正在回放：${title}`,
