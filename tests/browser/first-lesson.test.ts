@@ -35,10 +35,17 @@ test('the first lesson has the map and few controls, and hides an answer until i
   const narrowName = page.locator('.map .has-small-name .drawing-name', { hasText: 'Controller manager' })
   const isCut = (name: Element) => name.scrollWidth > name.clientWidth || name.scrollHeight > name.clientHeight + 2
   await expect.poll(() => narrowName.evaluate(isCut)).toBe(false)
+  expect(complaints).toEqual([])
+})
 
+test('a picture in the text folds up while the pane of pictures shows it', async () => {
+  const { page, complaints } = await site.open('/workloads/deployments/')
+  await waitForPrompt(page)
+  const picture = page.locator('.prose [data-inline-picture=timeline]')
+  await picture.scrollIntoViewIfNeeded()
+  await picture.locator('.picture-empty button').waitFor()
   await openPane(page, 'Pictures')
-  await page.locator('[data-inline-picture]').scrollIntoViewIfNeeded()
-  await page.locator('.prose .picture-body').waitFor({ state: 'hidden' })
+  await picture.locator('.picture-body').waitFor({ state: 'hidden' })
   expect(complaints).toEqual([])
 })
 

@@ -74,7 +74,7 @@ test('on a phone the figure and the promise each fit the screen, and the engine 
   expect(await seriousViolations(page)).toEqual([])
   const size = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight])
   expect(size[0]).toBe(390)
-  expect(size[1]).toBeLessThan(3950)
+  expect(size[1]).toBeLessThan(3750)
   expect(complaints).toEqual([])
 })
 
