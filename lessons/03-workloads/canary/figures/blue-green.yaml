@@ -21,6 +21,7 @@ counters:
   - { measure: failed, label: { en: failed checkouts, zh-cn: 失败的结账 }, badIf: ">0" }
   - { measure: pods, label: { en: Pods to pay for, zh-cn: 占用资源的 Pod } }
 show:
+  actors: [endpointslice-controller]
   timeline: false
   pods: [label:version]
   columns: 3
@@ -53,6 +54,7 @@ claims:
       - choose: { selector: Version 2 }
       - wait: 3s
       - expect: { client.failing: 1, endpoints: 3, ready: 6 }
+      - acts: [labels do not match, labels match]
       - choose: { selector: Version 1 }
       - finish
       - expect: { recovery: "<1.5", mostPods: 6 }

@@ -20,7 +20,8 @@ counters:
   - { measure: customers.errors, label: { en: of checkouts fail, zh-cn: 的结账失败 }, unit: "%", badIf: ">0" }
 show:
   timeline: false
-  columns: 4
+  rows: 2
+  columns: 2
   groups:
     - { label: { en: v1 (works), zh-cn: v1（正常） }, pods: version=v1 }
     - { label: { en: v2 (has a bug), zh-cn: v2（有缺陷） }, pods: version=v2 }

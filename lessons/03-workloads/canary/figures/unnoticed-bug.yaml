@@ -16,7 +16,12 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed checkouts, zh-cn: 次结账失败 }, badIf: ">0" }
-show: { timeline: false, pods: [version, probes], columns: 6, code: false }
+show:
+  timeline: false
+  actors: [{ name: kubelet, acts: [probe-pass] }]
+  pods: [version]
+  columns: 6
+  code: false
 narration:
   - when: { after: start }
     text:
@@ -31,7 +36,7 @@ narration:
       zh-cn: 更新成功了，而每次结账都会失败。
 claims:
   - says: The rollout has succeeded, and every checkout fails
-    steps: [press: release, finish, expect: { versions: 1, ready: 4, client.response: HTTP 500, failed: ">15" }]
+    steps: [press: release, finish, expect: { versions: 1, ready: 4, client.response: HTTP 500, failed: ">15" }, acts: [readiness passes]]
 ---
 apiVersion: apps/v1
 kind: Deployment

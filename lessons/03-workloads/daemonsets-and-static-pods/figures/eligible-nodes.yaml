@@ -26,10 +26,11 @@ settings:
       - { label: disk=ssd, value: { disk: ssd } }
 readings:
   desired: { resource: daemonsets.apps, name: agent, path: status.desiredNumberScheduled }
-counters:
-  - { measure: desired, label: { en: Pods wanted (DESIRED), zh-cn: 个期望的 Pod（DESIRED） } }
 show:
+  records: [[daemonsets]]
+  actors: [daemonset-controller]
   nodes: [label:disk, taints]
+  rows: 2
   columns: 1
   nodeNotes:
     - { pods: 0, node: node-2, text: { en: not selected, zh-cn: 未被选中 } }
@@ -61,6 +62,7 @@ claims:
       - choose: { toleration: Tolerated }
       - finish
       - expect: { desired: 3, placement: 1/1/1 }
+      - acts: [creates agent C]
   - says: "`node-2` gets no agent"
     steps: [choose: { toleration: Tolerated }, choose: { selector: disk=ssd }, finish, expect: { desired: 2, placement: 1/0/1 }]
   - says: Only one node is eligible

@@ -24,6 +24,9 @@ buttons:
     steps:
       - for node in node-4 node-3; do kubectl drain $node --ignore-daemonsets && poweroff $node && kubectl delete node $node; done
 show:
+  actors:
+    - { name: replicaset-controller, when: { workload: Three replicas } }
+    - { name: daemonset-controller, when: { workload: One per node } }
   rows: 2
   columns: 1
   code: false
@@ -61,6 +64,7 @@ claims:
       - press: remove
       - finish
       - expect: { placement: [2/1, 1/2] }
+      - acts: ["had 2, wants 3"]
   - says: The new node gets its own agent
     steps:
       - choose: { workload: One per node }
@@ -70,6 +74,7 @@ claims:
       - press: add
       - finish
       - expect: { placement: 1/1/1/1, ready: 4 }
+      - acts: [creates agent D]
       - press: remove
       - finish
       - expect: { placement: 1/1 }

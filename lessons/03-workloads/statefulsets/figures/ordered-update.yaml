@@ -26,7 +26,7 @@ readings:
   updated: { where: { "spec.containers[0].image": "example.com/orders:v2" } }
   first: { name: db-0, where: { "spec.containers[0].image": "example.com/orders:v2" } }
   last: { name: db-3, where: { "spec.containers[0].image": "example.com/orders:v2" } }
-show: { pods: [version], columns: 4 }
+show: { records: [[statefulsets]], actors: [statefulset-controller], pods: [version], columns: 4 }
 narration:
   - when: { ready: <4 }
     text:
@@ -50,6 +50,7 @@ claims:
       - expect: { first: 0 }
       - finish
       - expect: { updated: 4, ready: 4, fewestReady: 3, mostPods: 4 }
+      - acts: [deletes db-2, creates db-2, deletes db-1, creates db-1, deletes db-0, creates db-0]
   - says: Pods with a lower ordinal are not updated
     steps:
       - choose: { partition: 4 }

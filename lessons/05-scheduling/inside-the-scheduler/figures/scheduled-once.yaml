@@ -9,7 +9,7 @@ buttons:
     label: { en: Add a node, zh-cn: 添加节点 }
     steps: [addNode: node-2]
     restart: true
-show: { nodes: [cpu], columns: 3, pending: true }
+show: { actors: [scheduler], nodes: [cpu], columns: 3, pending: true }
 narration:
   - when: { after: start }
     text:
@@ -25,6 +25,7 @@ claims:
       - press: add
       - finish
       - expect: { placement: 3/1, ready: 4 }
+      - acts: [too little CPU left, chooses node-2 for web D]
 ---
 apiVersion: apps/v1
 kind: Deployment

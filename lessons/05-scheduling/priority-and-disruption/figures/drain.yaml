@@ -16,7 +16,12 @@ buttons:
     restart: true
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
-show: { timeline: false, columns: 3 }
+show:
+  timeline: false
+  actors:
+    - { name: user, label: kubectl drain, acts: [evict], when: { drain: 1 } }
+    - replicaset-controller
+  columns: 3
 narration:
   - when: { drain: 0 }
     text:
@@ -36,6 +41,7 @@ claims:
       - press: drain
       - finish
       - expect: { fewestReady: 0, downtime: 8..12, placement: 0/3, commands: 0 }
+      - acts: [evicts (deletes) 3 Pods, "had 0, wants 3"]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -19,7 +19,7 @@ buttons:
     restart: true
 readings:
   web: { labels: { app: web }, where: { status.phase: Running } }
-show: { nodes: [cpu], colorBy: "label:app", columns: 3, pending: true }
+show: { actors: [scheduler], nodes: [cpu], colorBy: "label:app", columns: 3, pending: true }
 narration:
   - when: { add: 0 }
     text:
@@ -46,6 +46,7 @@ claims:
     steps:
       - choose: { priority: 1000 }
       - until: { web: 2, pending: 1, ready: 3 }
+      - acts: [needs the room, chooses node-1 for web B]
 ---
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass

@@ -32,7 +32,7 @@ buttons:
     restart: true
 counters:
   - { measure: downtime, label: { en: with failing requests, zh-cn: 内有请求失败 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
-show: { timeline: false, nodes: [zone], columns: 2, code: false }
+show: { actors: [node-controller], timeline: false, nodes: [zone], columns: 2, code: false }
 narration:
   - when: { nodesLost: 0 }
     text:
@@ -65,6 +65,7 @@ claims:
       - until: { nodesNotReady: 2, terminating: 0, placement: 1/1/0 }
       - finish
       - expect: { downtime: 330..380, placement: 0/0/2, terminating: 2 }
+      - acts: [hears nothing from, waits for the node, time is up]
   - says: the failures end within a minute
     steps:
       - choose: { spread: Across zones }

@@ -23,20 +23,20 @@ buttons:
     label: { en: Drain the Pod's node, zh-cn: 腾空 Pod 所在节点 }
     steps: [kubectl drain $NODE --ignore-daemonsets]
     restart: true
-show: { timeline: false, nodes: [disks], pending: true }
+show: { actors: [scheduler], timeline: false, nodes: [disks], pending: true }
 narration:
   - when: { after: start }
     text:
       en: The Pod reads the order from the volume of the PVC `orders`.
       zh-cn: Pod 从 PVC `orders` 的卷中读取订单。
-  - when: { pending: 1 }
+  - when: { pending: 1, storage: Local directory }
     text:
       en: The other node cannot reach the volume, so the new Pod stays Pending.
       zh-cn: 另一个节点访问不到这个卷，新 Pod 只能停在 Pending。
   - when: { client.response: order 42 }
     text:
-      en: The disk has followed the Pod, with the order on it. A network disk belongs to no node, so it can be detached from one and attached to another.
-      zh-cn: 磁盘带着订单跟随 Pod 过来了。网络磁盘不属于任何节点，所以可以从一个节点卸下，再挂接到另一个节点。
+      en: The disk has followed the Pod, with the order on it.
+      zh-cn: 磁盘带着订单跟随 Pod 过来了。
   - text:
       en: The new Pod waits for the disk to be attached to its node, and then starts.
       zh-cn: 新 Pod 等待磁盘挂接到它所在的节点，然后启动。
@@ -47,6 +47,7 @@ claims:
       - press: drain
       - finish
       - expect: { pending: 1, client.failing: 1 }
+      - acts: [its volume is out of reach]
   - says: The disk has followed the Pod
     steps:
       - choose: { storage: Network disk }

@@ -11,7 +11,7 @@ buttons:
     label: { en: Crash the container, zh-cn: 让容器崩溃 }
     steps: [crash: $POD]
     restart: true
-show: { timeline: false, pods: [restarts, "file:/usr/share/nginx/html/order"] }
+show: { actors: [kubelet], timeline: false, pods: [restarts, "file:/usr/share/nginx/html/order"] }
 narration:
   - when: { after: start }
     text:
@@ -32,6 +32,7 @@ claims:
       - press: crash
       - finish
       - expect: { client.response: HTTP 404, restarts: 1, ready: 1 }
+      - acts: [has crashed, restarts web A]
 ---
 apiVersion: apps/v1
 kind: Deployment

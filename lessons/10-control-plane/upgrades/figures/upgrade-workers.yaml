@@ -37,7 +37,7 @@ readings:
 counters:
   - { measure: upgraded, label: { en: of 3 kubelets on v1.36, zh-cn: 个 kubelet 已是 v1.36（共 3 个） } }
   - { measure: downtime, label: { en: without a shop, zh-cn: 关门时间 }, unit: { en: s, zh-cn: 秒 }, badIf: ">0" }
-show: { timeline: false, pending: true, code: false }
+show: { actors: [scheduler], timeline: false, pending: true, code: false }
 narration:
   - when: { ready: 0 }
     text:
@@ -64,7 +64,7 @@ narration:
       zh-cn: 控制平面已是 v1.36，两个工作节点还是 v1.35。
 claims:
   - says: the Pods have nowhere to go
-    steps: [expect: { upgraded: 1 }, press: upgrade, until: { pending: 2, ready: 0 }, finish, expect: { upgraded: 3, cordoned: 0, failed: ">0" }]
+    steps: [expect: { upgraded: 1 }, press: upgrade, until: { pending: 2, ready: 0 }, finish, expect: { upgraded: 3, cordoned: 0, failed: ">0" }, acts: [nodes are cordoned]]
   - says: Taking the nodes in turn is not enough either
     steps: [choose: { plan: In turn }, finish, expect: { upgraded: 3, cordoned: 0, fewestReady: 0, failed: ">0" }]
   - says: no request fails

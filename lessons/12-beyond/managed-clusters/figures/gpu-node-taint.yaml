@@ -26,8 +26,8 @@ readings:
 show:
   nodes: [taints]
   colorBy: "label:app"
-  rows: 2
-  columns: 2
+  rows: 3
+  columns: 1
   code: false
   nodeNotes:
     - { pods: 0, node: node-2, text: { en: "1 GPU, $1,000 a month", zh-cn: "1 块 GPU，每月 1,000 美元" } }

@@ -23,6 +23,7 @@ buttons:
 readings:
   rented: { resource: nodes }
 show:
+  actors: [scheduler]
   only: app=web
   nodes: [cpu]
   rows: 1
@@ -51,6 +52,7 @@ claims:
       - until: { pending: 2, rented: 1 }
       - press: boot
       - until: { ready: 4, rented: 2 }
+      - acts: [too little CPU left, chooses node-2]
       - press: end
       - until: { placement: 2/0 }
       - until: { rented: 1 }

@@ -18,6 +18,7 @@ readings:
 counters:
   - { measure: utilization, unit: "%", label: { en: of the requested CPU is used, zh-cn: 请求的 CPU 中实际用到的比例 } }
 show:
+  actors: [scheduler]
   only: app=web
   pods: [cpu]
   nodes: [cpu]
@@ -47,6 +48,7 @@ claims:
       - press: rent
       - until: { ready: 4 }
       - expect: { placement: 2/2, rented: 2 }
+      - acts: [too little CPU left, chooses node-2]
       - until: { utilization: 12..13 }
       - choose: { request: 200m }
       - until: { ready: 4 }
