@@ -4,6 +4,7 @@
  */
 
 import type { Actor } from '#engine/cluster/acts/act.ts'
+import { slicesSeenByProxy } from '#engine/cluster/acts/endpoints.ts'
 import { storeOf } from '#engine/cluster/world.ts'
 import { getSorted, hasSorted } from '#engine/std/sorted.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -11,7 +12,7 @@ import { isSystemNamespace } from '../../../ui/cluster/system-namespaces.ts'
 import { itemsOf } from '../option-values.ts'
 import type { PictureData, PictureInFigure } from '../picture.ts'
 import { type Fold, foldHistory, type Transition } from '../replay.ts'
-import { effectsOf, slicesSeenByProxy } from './effects.ts'
+import { effectsOf } from './effects.ts'
 import type { Effect, Step } from './step.ts'
 
 export interface TimelineData {
