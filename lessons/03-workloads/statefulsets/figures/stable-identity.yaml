@@ -25,7 +25,6 @@ buttons:
     label: { en: Delete db-1, zh-cn: 删除 db-1 }
     steps: [kubectl delete pod db-1]
 show:
-  actors: [statefulset-controller]
   timeline: false
   pods: [ip, "file:/usr/share/nginx/html/order"]
   objects: [{ resource: persistentvolumeclaims, label: { en: Disk, zh-cn: 磁盘 }, file: order }]
@@ -48,7 +47,7 @@ narration:
       zh-cn: 旧 Pod 先停止，然后新 Pod 在它的位置上启动。
 claims:
   - says: the order was lost with the old one
-    steps: [expect: { client.response: order 42 }, press: delete, until: { client.response: "*404*" }, acts: [creates db-1]]
+    steps: [expect: { client.response: order 42 }, press: delete, until: { client.response: "*404*" }]
   - says: the same name, the same disk and the order
     steps: [choose: { storage: On its own disk }, until: { failed: ">0", client.response: order 42, ready: 2 }]
 ---

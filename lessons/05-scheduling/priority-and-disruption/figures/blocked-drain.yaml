@@ -19,7 +19,7 @@ readings:
   allowed: { resource: poddisruptionbudgets.policy, name: web, path: status.disruptionsAllowed }
 counters:
   - { measure: allowed, label: { en: may be evicted, zh-cn: 个 Pod 可被驱逐 }, badIf: 0 }
-show: { rows: 2, output: 1 }
+show: { records: [[deployments]], actors: [replicaset-controller], rows: 2, output: 1 }
 narration:
   - when: { drain: 0, add: 0 }
     text:
@@ -53,6 +53,7 @@ claims:
       - press: add
       - until: { left: 0, commands: 0 }
       - expect: { fewestReady: 3 }
+      - acts: ["had 3, wants 4", "had 3, wants 4"]
   - says: one to spare
     steps:
       - press: add

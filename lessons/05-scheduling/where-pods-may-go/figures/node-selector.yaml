@@ -17,7 +17,7 @@ settings:
     restart: true
 readings:
   slow: { where: { spec.nodeName: node-1 } }
-show: { actors: [scheduler], nodes: ["label:disk"], pending: true, columns: 2 }
+show: { nodes: ["label:disk"], pending: true, columns: 2 }
 narration:
   - when: { disk: Any }
     text:
@@ -42,7 +42,6 @@ claims:
     steps:
       - choose: { disk: nvme }
       - expect: { pending: 2 }
-      - acts: [no labels match]
 ---
 apiVersion: apps/v1
 kind: Deployment

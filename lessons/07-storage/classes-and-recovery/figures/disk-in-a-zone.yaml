@@ -19,7 +19,7 @@ buttons:
     steps: [kubectl uncordon node-1 node-2]
 readings:
   cordoned: { resource: nodes, where: { spec.unschedulable: true } }
-show: { actors: [scheduler], timeline: false, nodes: [zone, disks], pending: true, events: true }
+show: { timeline: false, nodes: [zone, disks], pending: true, events: true }
 narration:
   - when: { cordoned: 2 }
     text:
@@ -59,7 +59,6 @@ claims:
       - press: drain
       - finish
       - expect: { pending: 1, event: "*PersistentVolume's node affinity*" }
-      - acts: [its volume is out of reach]
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim

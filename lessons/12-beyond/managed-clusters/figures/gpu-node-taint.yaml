@@ -24,6 +24,7 @@ readings:
   recommenders: { resource: pods, labels: { app: recommender } }
   onGpuNode: { resource: pods, where: { spec.nodeName: node-2 } }
 show:
+  actors: [scheduler]
   nodes: [taints]
   colorBy: "label:app"
   rows: 3
@@ -59,6 +60,7 @@ claims:
       - choose: { taint: Tainted }
       - until: { ready: 4 }
       - expect: { placement: 3/1 }
+      - acts: [chooses node-1 for 3 Pods]
       - press: stop
       - until: { onGpuNode: 0 }
       - choose: { taint: Open to all }

@@ -1,5 +1,8 @@
 /** Draws a figure's recent past on one time axis: its requests, a lane for each Pod, and charts of its measures. */
-import type { ComponentChildren, JSX } from 'preact'
+import type { ComponentChildren, JSX, RefObject } from 'preact'
+import { useRef } from 'preact/hooks'
+import { textWidth } from '#shared/drawing/sizes.ts'
+import { useWidth } from '#shared/use-width.ts'
 import { type Figure, showsBoard } from '../file/figure.ts'
 import type { JobRun, PodPeriod, PodState, Span, Timeline } from '../protocol.ts'
 import { axisOriginOf, clientName, inputText, measureText, type ViewProps } from './wording.ts'
@@ -7,6 +10,21 @@ import { axisOriginOf, clientName, inputText, measureText, type ViewProps } from
 const MIN_NAMED_LANE = 9
 const MAX_TICKS = 6
 const TICK_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200]
+
+/** In pixels, until a script has measured it. */
+const EXPECTED_TRACK_WIDTH = 480
+/** In pixels, as in `timeline.css`. */
+const NAME_TEXT = { size: 11, padding: 10 }
+const WAIT_TEXT = { size: 10, padding: 2 }
+
+interface ChartProps extends ViewProps {
+  /** The width of the time axis in pixels. */
+  readonly trackWidth: number
+}
+
+/** The percentage of the time axis that a text needs. */
+const shareOf = (text: string, { size, padding }: typeof NAME_TEXT, trackWidth: number): number =>
+  (100 * (textWidth(text, size) + padding)) / trackWidth
 
 const standsAlone = (figure: Figure): boolean => !showsBoard(figure) && !figure.show.picture
 
@@ -17,8 +35,7 @@ function heightsOf(figure: Figure): Readonly<Record<'lane' | 'row' | 'chart', nu
   return { lane: lanes > 8 ? 16 : 22, row: 22, chart: lanes > 0 || chart.length > 1 ? 76 : 120 }
 }
 
-export const percentAt = ({ from, to }: Timeline, time: number): number =>
-  Math.max(0, (100 * (time - from)) / (to - from))
+const percentAt = ({ from, to }: Timeline, time: number): number => Math.max(0, (100 * (time - from)) / (to - from))
 
 function spanStyle(timeline: Timeline, { from, to }: Omit<Span<unknown>, 'value'>): JSX.CSSProperties {
   const left = percentAt(timeline, from)
@@ -150,41 +167,59 @@ function Series({
 const MIN_LABELLED_WAIT = 5000
 const OUTCOME_SIGNS = { running: '', succeeded: '✓', failed: '✗', deleted: '✗' }
 
-/** A row for each of the latest runs. A run waits from its scheduled time, or from the failure of the one before. */
-function RunLanes({ figure, frame: { timeline, tones }, strings, translate }: ViewProps): JSX.Element {
+interface RunProps extends ChartProps {
+  readonly run: JobRun
+  readonly previous: JobRun | undefined
+}
+
+/**
+ * A run waits from its scheduled time, or from the failure of the one before. The length of that wait stands before the run, or after
+ * it if the run is too close to the start of the axis.
+ */
+function RunMarks({ frame: { timeline, tones }, strings, trackWidth, run, previous }: RunProps): JSX.Element | null {
+  if (run.to < timeline.from) return null
+  const leftOf = (at: number): JSX.CSSProperties => ({ left: `${percentAt(timeline, at)}%` })
+  const isScheduled = run.due !== undefined
+  const since = run.due ?? (previous?.outcome === 'failed' ? previous.to : run.from)
+  const hasWaited = run.from - since >= MIN_LABELLED_WAIT
+  const seconds = Math.round((run.from - since) / 1000)
+  const length = strings[isScheduled ? 'late' : 'seconds'](seconds)
+  const fitsBefore = shareOf(length, WAIT_TEXT, trackWidth) <= percentAt(timeline, run.due ?? run.from)
+  return (
+    <>
+      {hasWaited && (
+        <span class="live-wait" style={spanStyle(timeline, { from: since, to: run.from })}>
+          {fitsBefore && <small>{length}</small>}
+        </span>
+      )}
+      <i class={`is-ready tone-${tones[0]?.tone ?? 0}`} style={{ ...spanStyle(timeline, run), height: '100%' }} />
+      {run.skipped
+        ?.filter((at) => at >= timeline.from)
+        .map((at) => (
+          <b key={at} class="live-due" style={leftOf(at)}>
+            ◇
+          </b>
+        ))}
+      {run.due !== undefined && (
+        <b class="live-due" style={leftOf(run.due)}>
+          ◆
+        </b>
+      )}
+      <b class={`live-outcome is-${run.outcome}-run`} style={leftOf(run.to)}>
+        {OUTCOME_SIGNS[run.outcome]}
+        {hasWaited && !fitsBefore && <small>{isScheduled ? length : strings.waited(seconds)}</small>}
+      </b>
+    </>
+  )
+}
+
+/** A row for each of the latest runs. */
+function RunLanes(props: ChartProps): JSX.Element {
+  const { figure, frame, translate } = props
+  const { timeline } = frame
   const { runs = [] } = timeline
   const { lanes, runs: label = '' } = figure.show
   const first = Math.max(0, runs.length - lanes)
-  const leftOf = (at: number): JSX.CSSProperties => ({ left: `${percentAt(timeline, at)}%` })
-  const marksOf = (run: JobRun, previous: JobRun | undefined): JSX.Element | null => {
-    if (run.to < timeline.from) return null
-    const since = run.due ?? (previous?.outcome === 'failed' ? previous.to : run.from)
-    return (
-      <>
-        {run.from - since >= MIN_LABELLED_WAIT && (
-          <span class="live-wait" style={spanStyle(timeline, { from: since, to: run.from })}>
-            <small>{strings[run.due === undefined ? 'seconds' : 'late'](Math.round((run.from - since) / 1000))}</small>
-          </span>
-        )}
-        <i class={`is-ready tone-${tones[0]?.tone ?? 0}`} style={{ ...spanStyle(timeline, run), height: '100%' }} />
-        {run.skipped
-          ?.filter((at) => at >= timeline.from)
-          .map((at) => (
-            <b key={at} class="live-due" style={leftOf(at)}>
-              ◇
-            </b>
-          ))}
-        {run.due !== undefined && (
-          <b class="live-due" style={leftOf(run.due)}>
-            ◆
-          </b>
-        )}
-        <b class={`live-outcome is-${run.outcome}-run`} style={leftOf(run.to)}>
-          {OUTCOME_SIGNS[run.outcome]}
-        </b>
-      </>
-    )
-  }
   const rows = Array.from({ length: lanes }, (_, row) => first + row).map((index) => (
     <Row
       key={index}
@@ -192,7 +227,7 @@ function RunLanes({ figure, frame: { timeline, tones }, strings, translate }: Vi
       height={heightsOf(figure).row}
       timeline={timeline}
     >
-      {runs[index] && marksOf(runs[index], runs[index - 1])}
+      {runs[index] && <RunMarks {...props} run={runs[index]} previous={runs[index - 1]} />}
     </Row>
   ))
   return <>{rows}</>
@@ -219,7 +254,11 @@ function RunLegend({ frame: { timeline, tones }, strings }: ViewProps): JSX.Elem
 }
 
 /** Later inputs do not move the zero, and the time before it has no labels. */
-function Axis({ frame: { timeline }, strings }: ViewProps): JSX.Element {
+function Axis({
+  frame: { timeline },
+  strings,
+  element,
+}: ViewProps & { readonly element: RefObject<HTMLDivElement> }): JSX.Element {
   const origin = axisOriginOf(timeline)
   const step = TICK_SECONDS.find((seconds) => seconds * 1000 * MAX_TICKS >= timeline.to - timeline.from) ?? 3600
   const first = Math.max(0, Math.ceil((timeline.from - origin) / (step * 1000)))
@@ -227,7 +266,7 @@ function Axis({ frame: { timeline }, strings }: ViewProps): JSX.Element {
     .map((seconds) => ({ seconds, left: percentAt(timeline, origin + seconds * 1000) }))
     .filter(({ left }) => left < 96)
   return (
-    <div class="live-axis">
+    <div class="live-axis" ref={element}>
       {ticks.map(({ seconds, left }) => (
         <small key={seconds} style={{ left: `${left}%` }}>
           {step < 60 ? strings.seconds(seconds) : strings.minutes(seconds / 60)}
@@ -237,34 +276,39 @@ function Axis({ frame: { timeline }, strings }: ViewProps): JSX.Element {
   )
 }
 
-/** As percentages of the timeline: the least room for a name, and the room for one to the left of its line. */
-const MIN_NAME_WIDTH = 8
-const LATE_NAME_WIDTH = 45
-
-/** Names each input that has room. Late in the timeline, the last name stands to the left of its line. */
-function InputMark(props: ViewProps): JSX.Element {
+/**
+ * Names the latest input, on the left of its line if that side has more room and the name needs it. An earlier input has its name only
+ * if all of it fits.
+ */
+function InputNames(props: ChartProps): JSX.Element {
   const { timeline } = props.frame
-  const inputs = timeline.namedInputs ?? []
-  const lefts = inputs.map(({ at }) => percentAt(timeline, at))
-  const last = lefts.at(-1) ?? 0
-  const isLate = last > 100 - LATE_NAME_WIDTH
-  const lastBegins = isLate ? last - LATE_NAME_WIDTH : last
-  const names = inputs.map((input, index) => {
-    const left = lefts[index]!
-    const isLast = index === inputs.length - 1
-    const isBefore = isLast && isLate
-    const room = (isLast ? 100 : Math.min(lefts[index + 1]!, lastBegins)) - left
-    if (!isLast && room < MIN_NAME_WIDTH) return null
-    const side = isBefore
-      ? { right: `${100 - left}%`, maxWidth: `${LATE_NAME_WIDTH}%` }
-      : { left: `${left}%`, maxWidth: `${room}%` }
-    return (
-      <small key={`${input.at} ${input.name}`} class={isBefore ? 'is-before' : undefined} style={side}>
-        {inputText(props, input)}
-      </small>
-    )
+  const inputs = (timeline.namedInputs ?? []).map((input) => {
+    const text = inputText(props, input)
+    const left = percentAt(timeline, input.at)
+    return { key: `${input.at} ${input.name}`, text, left, right: left + shareOf(text, NAME_TEXT, props.trackWidth) }
   })
-  return <div class="live-input">{names}</div>
+  const last = inputs.at(-1)
+  if (!last) return <div class="live-input" />
+  const isBefore = last.right > 100 && last.left > 50
+  const lastBegins = isBefore ? last.left - (last.right - last.left) : last.left
+  const earlier = inputs
+    .slice(0, -1)
+    .filter(({ right }, index) => right <= Math.min(inputs[index + 1]!.left, lastBegins))
+  return (
+    <div class="live-input">
+      {[...earlier, last].map(({ key, text, left }) =>
+        key === last.key && isBefore ? (
+          <small key={key} class="is-before" style={{ right: `${100 - left}%`, maxWidth: `${left}%` }}>
+            {text}
+          </small>
+        ) : (
+          <small key={key} style={{ left: `${left}%`, maxWidth: `${100 - left}%` }}>
+            {text}
+          </small>
+        ),
+      )}
+    </div>
+  )
 }
 
 const LEGEND_ORDER: readonly PodState[] = [
@@ -306,7 +350,7 @@ function Legend({ figure, frame: { timeline, tones }, strings }: ViewProps): JSX
   )
 }
 
-function PodRows(props: ViewProps): JSX.Element {
+function PodRows(props: ChartProps): JSX.Element {
   const { runs, containers } = props.figure.show
   if (runs !== undefined) return <RunLanes {...props} />
   return containers > 0 ? <ContainerLanes {...props} /> : <Lanes {...props} />
@@ -316,9 +360,11 @@ export function TimelineChart(props: ViewProps): JSX.Element {
   const { figure, frame, strings } = props
   const { clients, show } = figure
   const { timeline } = frame
+  const axis = useRef<HTMLDivElement>(null)
+  const trackWidth = useWidth(axis, EXPECTED_TRACK_WIDTH)
   return (
     <div class={standsAlone(figure) ? 'live-timeline is-large' : 'live-timeline'} aria-hidden="true">
-      {figure.settings.length + figure.buttons.length > 0 && <InputMark {...props} />}
+      {figure.settings.length + figure.buttons.length > 0 && <InputNames {...props} trackWidth={trackWidth} />}
       {clients.map(({ name }, index) => (
         <Row
           key={name}
@@ -335,11 +381,11 @@ export function TimelineChart(props: ViewProps): JSX.Element {
           ))}
         </Row>
       ))}
-      {show.lanes > 0 && <PodRows {...props} />}
+      {show.lanes > 0 && <PodRows {...props} trackWidth={trackWidth} />}
       {show.chart.map(({ measure }, index) => (
         <Series key={measure} {...props} index={index} />
       ))}
-      <Axis {...props} />
+      <Axis {...props} element={axis} />
       {show.lanes > 0 && (show.runs === undefined ? <Legend {...props} /> : <RunLegend {...props} />)}
     </div>
   )

@@ -60,6 +60,7 @@ const EN = {
   due: 'Due',
   skipped: 'Skipped',
   late: (seconds: number) => `${seconds} s late`,
+  waited: (seconds: number) => `waited ${seconds} s`,
   outcomes: { running: 'Running', succeeded: 'Succeeded', failed: 'Failed', deleted: 'Deleted unfinished' },
   componentNames: {
     'kube-apiserver': 'API server',
@@ -171,6 +172,7 @@ const ZH_CN: typeof EN = {
   due: '计划时间',
   skipped: '已跳过',
   late: (seconds) => `晚 ${seconds} 秒`,
+  waited: (seconds) => `等待了 ${seconds} 秒`,
   outcomes: { running: '运行中', succeeded: '成功', failed: '失败', deleted: '未完成即被删除' },
   componentNames: {
     'kube-apiserver': 'API 服务器',
