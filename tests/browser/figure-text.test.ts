@@ -51,6 +51,7 @@ afterAll(() => browser.close())
 test.each([
   ['<p style="width: 30px; overflow: hidden">unreadable</p>', ['"unreadable" (.sample) is cut off']],
   ['<p style="width: 30px; height: 1lh; overflow: hidden">two lines</p>', ['"two lines" (.sample) is cut off']],
+  ['<p style="width: 30px; contain: paint">unreadable</p>', ['"unreadable" (.sample) is cut off']],
   ['<p>one</p><p style="margin-top: -1lh">two</p>', ['"one" (.sample) overlaps "two" (.sample)']],
   ['<p style="margin-left: 190px">outside</p>', ['"outside" (.sample) leaves its box']],
   ['<p style="width: 30px; overflow: auto">scrollable</p>', []],

@@ -75,11 +75,18 @@ function hasEllipsis(element: Element, { edges }: Word): boolean {
   return textOverflow === 'ellipsis' && overflowX !== 'visible' && edges.right > end + 0.1
 }
 
+/** `contain` can clip like `overflow`, whose computed value does not show that. */
+function overflowOf({ overflowX, overflowY, contain }: CSSStyleDeclaration): readonly [across: string, down: string] {
+  return /paint|content|strict/.test(contain) && overflowX === 'visible' ? ['clip', 'clip'] : [overflowX, overflowY]
+}
+
 /** What keeps a word from being read, and the word itself if it can be seen. */
 function examine(word: Word, root: Element): { readonly fault?: string; readonly shown?: Word } {
   const { edges } = word
   for (const element of ancestorsOf(word.node, root)) {
-    const { overflowX, overflowY, display } = getComputedStyle(element)
+    const style = getComputedStyle(element)
+    const { display } = style
+    const [overflowX, overflowY] = overflowOf(style)
     if (display === 'contents' || (display === 'inline' && element instanceof HTMLElement)) continue
     // An inner `svg` has the bounds of its content.
     if (element instanceof SVGElement && element.ownerSVGElement && !element.matches('foreignObject')) continue

@@ -178,7 +178,7 @@ interface RunProps extends ChartProps {
  */
 function RunMarks({ frame: { timeline, tones }, strings, trackWidth, run, previous }: RunProps): JSX.Element | null {
   if (run.to < timeline.from) return null
-  const leftOf = (at: number): JSX.CSSProperties => ({ left: `${percentAt(timeline, at)}%` })
+  const placeAt = (at: number): JSX.CSSProperties => ({ '--at': `${percentAt(timeline, at)}%` })
   const isScheduled = run.due !== undefined
   const since = run.due ?? (previous?.outcome === 'failed' ? previous.to : run.from)
   const hasWaited = run.from - since >= MIN_LABELLED_WAIT
@@ -196,16 +196,16 @@ function RunMarks({ frame: { timeline, tones }, strings, trackWidth, run, previo
       {run.skipped
         ?.filter((at) => at >= timeline.from)
         .map((at) => (
-          <b key={at} class="live-due" style={leftOf(at)}>
+          <b key={at} class="live-due" style={placeAt(at)}>
             ◇
           </b>
         ))}
       {run.due !== undefined && (
-        <b class="live-due" style={leftOf(run.due)}>
+        <b class="live-due" style={placeAt(run.due)}>
           ◆
         </b>
       )}
-      <b class={`live-outcome is-${run.outcome}-run`} style={leftOf(run.to)}>
+      <b class={`live-outcome is-${run.outcome}-run`} style={placeAt(run.to)}>
         {OUTCOME_SIGNS[run.outcome]}
         {hasWaited && !fitsBefore && <small>{isScheduled ? length : strings.waited(seconds)}</small>}
       </b>
