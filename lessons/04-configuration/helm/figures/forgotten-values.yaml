@@ -33,8 +33,9 @@ show:
         - { label: { en: The last revision's values, zh-cn: 上个修订版本的值 } }
         - { label: "`--set`" }
       requests:
-        - { label: "`helm install`", at: ["`{default}`", { is: skip }, "`{installed}`"], result: "`{installed}`" }
+        - { label: "`helm install`", shape: user, at: ["`{default}`", { is: skip }, "`{installed}`"], result: "`{installed}`" }
         - label: "`helm upgrade`"
+          shape: user
           at:
             - [{ when: { after: start }, is: unreached }, "`{default}`"]
             - [{ when: { kept: replicas* }, text: "`{kept}`" }, { is: skip, text: { en: not used, zh-cn: 未使用 } }]

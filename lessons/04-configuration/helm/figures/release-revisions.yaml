@@ -35,6 +35,7 @@ show:
         - { label: { en: Status, zh-cn: 状态 } }
       readers:
         - label: Helm
+          shape: user
           gets:
             - { when: { current: 1 }, text: { en: "installed the chart: saved revision 1", zh-cn: 安装了 Chart：保存为修订版本 1 } }
             - when: { after: upgrade }

@@ -41,8 +41,8 @@ show:
         env: kubectl exec deploy/web -- printenv DISCOUNT
         stored: grep -o '[0-9]*%' app/kustomization.yaml
       gates:
-        - { label: ConfigMap, note: "`{reference}`" }
-        - { label: { en: Pod template, zh-cn: Pod 模板 }, note: { en: refers to that name, zh-cn: 引用这个名字 } }
+        - { label: ConfigMap, shape: record, note: "`{reference}`" }
+        - { label: { en: Pod template, zh-cn: Pod 模板 }, shape: record, note: { en: refers to that name, zh-cn: 引用这个名字 } }
         - { label: Pod, shape: pod, note: { en: reads the value only at its start, zh-cn: 只在启动时读取值 } }
       requests:
         - label: { en: Discount, zh-cn: 折扣 }

@@ -31,6 +31,7 @@ show:
       gates:
         - label: { en: "Who may connect?", zh-cn: 谁可以连接？ }
           within: NetworkPolicy db
+          withinShape: record
           note: [{ when: { peer: "*" }, text: "`from: app={peer}`" }, { en: There is no rule, zh-cn: 没有规则 }]
         - label: { en: "To which port?", zh-cn: 连接哪个端口？ }
           within: NetworkPolicy db

@@ -29,12 +29,14 @@ show:
         - { label: Pod db, shape: pod, note: "`app=db`" }
       requests:
         - label: Pod web
+          shape: pod
           note: "→ `db:3306`"
           at: [{ when: { web.failing: 1 }, is: stop, text: { en: Dropped, zh-cn: 被丢弃 } }, []]
           result:
             - { when: { web.failing: 1 }, is: bad, text: { en: "Timeout: the shop is down", zh-cn: 超时，茶店故障 } }
             - { is: good, text: { en: Connected, zh-cn: 已连接 } }
         - label: Pod blog
+          shape: pod
           note: "→ `db:3306`"
           at: [{ when: { blog.failing: 1 }, is: stop, text: { en: Dropped, zh-cn: 被丢弃 } }, []]
           result:

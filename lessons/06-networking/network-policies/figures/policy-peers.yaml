@@ -43,6 +43,7 @@ show:
         - { label: Pod db, shape: pod }
       requests:
         - label: ops/stats
+          shape: pod
           note: { en: should get in, zh-cn: 应当放行 }
           at:
             - "`app=stats`"
@@ -53,6 +54,7 @@ show:
             - { when: { wanted.failing: 1 }, is: bad, text: { en: Wrongly blocked, zh-cn: 被误拦截 } }
             - { is: good, text: { en: Connected, zh-cn: 已连接 } }
         - label: ops/wiki
+          shape: pod
           note: { en: should not, zh-cn: 不应放行 }
           at:
             - { when: { wiki.failing: 1 }, is: stop, text: "`app=wiki`" }
@@ -63,6 +65,7 @@ show:
             - { when: { wiki.failing: 1 }, is: good, text: { en: Blocked, zh-cn: 已拦截 } }
             - { is: bad, text: { en: Wrongly connected, zh-cn: 被误放行 } }
         - label: default/stats
+          shape: pod
           note: { en: should not, zh-cn: 不应放行 }
           at:
             - "`app=stats`"

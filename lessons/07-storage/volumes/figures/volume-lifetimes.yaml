@@ -32,7 +32,7 @@ show:
     name: pipeline
     pipeline:
       gates:
-        - { label: { en: Container, zh-cn: 容器 }, note: { en: replaced after a crash, zh-cn: 崩溃后被替换 }, within: Pod }
+        - { label: { en: Container, zh-cn: 容器 }, shape: program, note: { en: replaced after a crash, zh-cn: 崩溃后被替换 }, within: Pod, withinShape: pod }
         - label: emptyDir
           note: { en: lasts as long as the Pod, zh-cn: 与 Pod 同寿 }
           within: Pod
@@ -41,6 +41,7 @@ show:
         - label: hostPath
           note: { en: outlasts the Pod, zh-cn: Pod 删除后仍在 }
           within: { en: Node, zh-cn: 节点 }
+          withinShape: node
           shape: disk
           only: { volume: hostPath }
       requests:

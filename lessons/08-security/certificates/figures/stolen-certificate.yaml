@@ -32,6 +32,7 @@ show:
         - { label: { en: "May `jane` list Pods?", zh-cn: "`jane` 可以列出 Pod 吗？" }, within: { en: "Second gate: authorization", zh-cn: 第二道关口：鉴权 } }
       requests:
         - label: { en: The finder, zh-cn: 捡到电脑的人 }
+          shape: user
           note: { en: has Jane's certificate and key, zh-cn: 持有 Jane 的证书和私钥 }
           at:
             - [{ when: { forms: 0 }, text: { en: Yes. The deleted CSR plays no part., zh-cn: 是。CSR 删没删都无关。 } }, { en: "Yes", zh-cn: 是 }]

@@ -53,6 +53,7 @@ show:
         - { label: { en: The card number is sent, zh-cn: 发送卡号 } }
       requests:
         - label: checkout
+          shape: pod
           note: { en: pays by HTTPS, zh-cn: 通过 HTTPS 付款 }
           at:
             - { en: "leads to the Pod `{selected}`", zh-cn: "通向 Pod `{selected}`" }

@@ -50,6 +50,7 @@ show:
         - { label: "`/pods`", note: { en: The manifests of the node's Pods, zh-cn: 节点上所有 Pod 的清单 }, within: { en: "The kubelet of node-1, port 10250", zh-cn: node-1 的 kubelet，端口 10250 } }
       requests:
         - label: Pod web
+          shape: pod
           note: [{ when: { caller: Nothing }, text: { en: no credentials, zh-cn: 没有凭据 } }, { en: with its token, zh-cn: 带着令牌 }]
           at:
             - - { when: { request.response: "401*" }, is: stop, text: { en: The caller is unknown, zh-cn: 来访者身份不明 } }

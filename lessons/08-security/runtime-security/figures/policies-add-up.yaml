@@ -33,6 +33,7 @@ show:
         - { label: Pod web, shape: pod }
       requests:
         - label: Pod suspect
+          shape: pod
           note: "`quarantine=yes`"
           at:
             - - { when: { shop: All Pods, quarantines: 1 }, text: "`quarantine`\n`inside-cluster`" }

@@ -25,10 +25,11 @@ show:
         payload: kubectl exec $(kubectl get pods -l suspect -o name) -- cat /tmp/payload
         clean: kubectl get pods -l 'app=web,!suspect' -o name | wc -l
       gates:
-        - { label: ReplicaSet, note: { en: keeps two such Pods, zh-cn: 维持两个这样的 Pod }, within: { en: "Both select `app=web`", zh-cn: "两者都选择 `app=web`" } }
+        - { label: ReplicaSet, shape: record, note: { en: keeps two such Pods, zh-cn: 维持两个这样的 Pod }, within: { en: "Both select `app=web`", zh-cn: "两者都选择 `app=web`" } }
         - { label: Service, note: { en: sends them customers, zh-cn: 把顾客交给它们 }, shape: service, within: { en: "Both select `app=web`", zh-cn: "两者都选择 `app=web`" } }
       requests:
         - label: { en: The intruder's Pod, zh-cn: 被入侵的 Pod }
+          shape: pod
           note: [{ when: { evidence: 0 }, is: bad, text: { en: deleted with its files, zh-cn: 连同文件一起被删除 } }, { when: { labelled: 1 }, is: bad, text: "`app=web`" }, { is: bad, text: { en: "no label `app`", zh-cn: "没有 `app` 标签" } }]
           at:
             - - { when: { evidence: 0 }, is: unreached, text: { en: Replaced, zh-cn: 已被替换 } }
@@ -37,6 +38,7 @@ show:
             - { en: Serves customers, zh-cn: 接待顾客 }
           result: [{ when: { payload: "" }, is: bad, text: { en: The evidence is gone, zh-cn: 证据没了 } }, { en: "Holds the evidence: `{payload}`", zh-cn: "留有证据：`{payload}`" }]
         - label: { en: "Clean Pods: {clean}", zh-cn: "{clean} 个干净的 Pod" }
+          shape: pod
           note: "`app=web`"
           at: [{ en: Counted, zh-cn: 计入副本数 }, { en: Serves customers, zh-cn: 接待顾客 }]
 narration:

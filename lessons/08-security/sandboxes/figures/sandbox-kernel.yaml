@@ -24,10 +24,11 @@ show:
     name: pipeline
     pipeline:
       gates:
-        - { label: gVisor, note: { en: A kernel for one sandboxed Pod, zh-cn: 沙箱中的 Pod 独占的内核 } }
+        - { label: gVisor, shape: program, note: { en: A kernel for one sandboxed Pod, zh-cn: 沙箱中的 Pod 独占的内核 } }
         - { label: { en: The node's kernel, zh-cn: 节点的内核 }, note: { en: All Pods share it, zh-cn: 所有 Pod 共用 }, shape: node }
       requests:
         - label: Pod recommender
+          shape: pod
           note: { en: "system call `uname`", zh-cn: "系统调用 `uname`" }
           at:
             - - { when: { recommender.response: "*gvisor" }, is: end, text: { en: Answers the call, zh-cn: 应答这次调用 } }
@@ -35,6 +36,7 @@ show:
             - { is: end, text: { en: Answers the call, zh-cn: 应答这次调用 } }
           result: "`{recommender.response}`"
         - label: Pod web
+          shape: pod
           note: { en: "system call `uname`", zh-cn: "系统调用 `uname`" }
           at:
             - - { when: { web.response: "*gvisor" }, is: end, text: { en: Answers the call, zh-cn: 应答这次调用 } }

@@ -41,11 +41,12 @@ show:
     name: pipeline
     pipeline:
       gates:
-        - { label: { en: Authentication, zh-cn: 认证 }, note: { en: The Pod's token names its ServiceAccount, zh-cn: Pod 的令牌写明了它的 ServiceAccount }, within: { en: API server, zh-cn: API 服务器 } }
+        - { label: { en: Authentication, zh-cn: 认证 }, note: { en: The Pod's token names its ServiceAccount, zh-cn: Pod 的令牌写明了它的 ServiceAccount }, within: { en: API server, zh-cn: API 服务器 }, withinShape: program }
         - { label: { en: Authorization, zh-cn: 鉴权 }, note: { en: "The RoleBinding lets `{bound}` list Secrets", zh-cn: "RoleBinding 允许 `{bound}` 列出 Secret" }, within: { en: API server, zh-cn: API 服务器 } }
-        - { label: { en: Secrets, zh-cn: Secret } }
+        - { label: { en: Secrets, zh-cn: Secret }, shape: record }
       requests:
         - label: Pod backup
+          shape: pod
           note: { en: lists Secrets, zh-cn: 列出 Secret }
           at:
             - { en: "It is `{backupAccount}`", zh-cn: "身份是 `{backupAccount}`" }
@@ -54,6 +55,7 @@ show:
             - []
           result: [{ when: { backup.failing: 1 }, is: bad, text: "{backup.response}" }, { is: good, text: "{backup.response}" }]
         - label: Pod web
+          shape: pod
           note: { en: lists Secrets, zh-cn: 列出 Secret }
           at:
             - { en: "It is `{webAccount}`", zh-cn: "身份是 `{webAccount}`" }

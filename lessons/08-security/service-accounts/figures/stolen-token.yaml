@@ -21,6 +21,7 @@ show:
         - { label: { en: "May its ServiceAccount list Secrets?", zh-cn: 它的 ServiceAccount 可以列出 Secret 吗？ }, within: { en: "Second gate: authorization", zh-cn: 第二道关口：鉴权 } }
       requests:
         - label: { en: The thief, zh-cn: 小偷 }
+          shape: user
           note: { en: has a copy of a Pod's token, zh-cn: 持有 Pod 令牌的副本 }
           at:
             - { en: "Yes, a copy has the same signature", zh-cn: 是，副本的签名完全相同 }

@@ -45,9 +45,11 @@ show:
         - label: { en: Content, zh-cn: 内容 }
       readers:
         - label: { en: Pod on node-1, zh-cn: node-1 上的 Pod }
+          shape: pod
           asks: { en: "pulled `:1.4` before push 2", zh-cn: "在第 2 次推送之前拉取了 `:1.4`" }
           gets: { is: good, text: "{first}" }
         - label: { en: Pod on node-2, zh-cn: node-2 上的 Pod }
+          shape: pod
           asks:
             - { when: { requested: "*@sha256:*" }, text: { en: "pulls `@{checked}`", zh-cn: "拉取 `@{checked}`" } }
             - { when: { requested: "*" }, text: { en: "pulls `:1.4` after push 2", zh-cn: "在第 2 次推送之后拉取 `:1.4`" } }

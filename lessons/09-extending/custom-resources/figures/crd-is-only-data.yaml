@@ -29,11 +29,12 @@ show:
     name: pipeline
     pipeline:
       gates:
-        - { label: { en: API server, zh-cn: API 服务器 }, note: { en: "Does it know the kind?", zh-cn: 它认识这个类别吗？ } }
+        - { label: { en: API server, zh-cn: API 服务器 }, shape: program, note: { en: "Does it know the kind?", zh-cn: 它认识这个类别吗？ } }
         - { label: etcd, note: { en: stores the object, zh-cn: 保存对象 }, shape: disk }
-        - { label: { en: Controller, zh-cn: 控制器 }, note: { en: "There is one for Deployments, and none for Databases", zh-cn: Deployment 有控制器，Database 没有 } }
+        - { label: { en: Controller, zh-cn: 控制器 }, shape: controller, note: { en: "There is one for Deployments, and none for Databases", zh-cn: Deployment 有控制器，Database 没有 } }
       requests:
         - label: Deployment
+          shape: record
           note: "`web`"
           at:
             - { en: It is built in, zh-cn: 内置类别 }
@@ -41,6 +42,7 @@ show:
             - [{ when: { replicaSets: 0 }, is: wait }, { en: Creates a ReplicaSet, zh-cn: 创建 ReplicaSet }]
           result: [{ when: { pods: 0 }, text: { en: No Pod, zh-cn: 没有 Pod } }, { is: good, text: "Pod\n{statuses}" }]
         - label: Database
+          shape: record
           note: "`orders`"
           at:
             - [{ when: { definitions: 0 }, is: stop, text: { en: The CRD is gone, zh-cn: CRD 已删除 } }, { en: The CRD defines it, zh-cn: 由 CRD 定义 }]

@@ -44,6 +44,7 @@ show:
           within: { en: The API server checks what the CRD describes, zh-cn: API 服务器按 CRD 的描述进行检查 }
       requests:
         - label: Database
+          shape: record
           note: "{written}"
           at:
             - - { when: { answer: "*BadRequest*unknown field*" }, is: stop, text: { en: "There is no field `engin`", zh-cn: "没有 `engin` 这个字段" } }

@@ -38,19 +38,24 @@ show:
     pipeline:
       gates:
         - label: { en: API server, zh-cn: API 服务器 }
+          shape: program
           within: { en: Control plane, zh-cn: 控制平面 }
           note: [{ when: { missing: API server }, is: bad, text: { en: taken away, zh-cn: 已被拿走 } }, { en: takes the request, zh-cn: 接收请求 }]
         - label: etcd
+          shape: disk
           within: { en: Control plane, zh-cn: 控制平面 }
           note: [{ when: { missing: etcd }, is: bad, text: { en: taken away, zh-cn: 已被拿走 } }, { en: "stores `replicas: {desired}`", zh-cn: "保存 `replicas: {desired}`" }]
         - label: { en: Controller manager, zh-cn: 控制器管理器 }
+          shape: controller
           within: { en: Control plane, zh-cn: 控制平面 }
           note: [{ when: { missing: Controller manager }, is: bad, text: { en: taken away, zh-cn: 已被拿走 } }, { en: creates the Pod, zh-cn: 创建 Pod }]
         - label: { en: Scheduler, zh-cn: 调度器 }
+          shape: scheduler
           within: { en: Control plane, zh-cn: 控制平面 }
           note: [{ when: { missing: Scheduler }, is: bad, text: { en: taken away, zh-cn: 已被拿走 } }, { en: gives it a node, zh-cn: 为它分配节点 }]
       requests:
         - label: kubectl
+          shape: user
           note: { en: scale to 3, zh-cn: 扩容到 3 个 }
           at:
             - - { when: { scale: 0 }, is: unreached, text: { en: Not sent yet, zh-cn: 尚未发送 } }

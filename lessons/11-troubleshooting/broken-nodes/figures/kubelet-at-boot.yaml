@@ -28,8 +28,9 @@ show:
       values:
         service: ssh node-1 systemctl is-active kubelet
       gates:
-        - { label: systemd, note: { en: "At boot, it starts only the enabled services", zh-cn: 开机时只启动设为 enabled 的服务 }, within: node-1 }
+        - { label: systemd, shape: program, note: { en: "At boot, it starts only the enabled services", zh-cn: 开机时只启动设为 enabled 的服务 }, within: node-1, withinShape: node }
         - label: kubelet
+          shape: kubelet
           within: node-1
           note:
             - when: { condition: "True" }

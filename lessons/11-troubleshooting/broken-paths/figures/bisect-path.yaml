@@ -31,7 +31,7 @@ show:
     name: pipeline
     pipeline:
       gates:
-        - { label: Ingress, note: { en: "class `{class}`", zh-cn: "类 `{class}`" } }
+        - { label: Ingress, shape: record, note: { en: "class `{class}`", zh-cn: "类 `{class}`" } }
         - { label: Service, note: { en: "selects `app={selected}`", zh-cn: "选择 `app={selected}`" }, shape: service }
         - { label: Pod, note: "`app=web`", shape: pod }
       requests:

@@ -47,8 +47,9 @@ show:
             - { when: { restarts: ">1" }, is: bad, text: { en: Run 1 is out of reach, zh-cn: 第 1 次运行的日志读不到了 } }
             - { when: { oldLogs: deleted }, is: bad, text: { en: The old Pod's logs were deleted, zh-cn: 旧 Pod 的日志已被删除 } }
       readers:
-        - { label: "`kubectl logs`", asks: { en: the running container, zh-cn: 正在运行的容器 }, gets: "`{current}`" }
+        - { label: "`kubectl logs`", shape: user, asks: { en: the running container, zh-cn: 正在运行的容器 }, gets: "`{current}`" }
         - label: "`kubectl logs --previous`"
+          shape: user
           asks: { en: the last one that ended, zh-cn: 最近结束的容器 }
           gets: [{ when: { previous: this* }, text: "`{previous}`" }, { is: bad, text: { en: not found, zh-cn: 找不到 } }]
 narration:

@@ -64,6 +64,7 @@ show:
       next: { when: { delete: 0 }, text: { en: The Database will be deleted while the operator is down, zh-cn: Database 将在 Operator 停机期间被删除 } }
       readers:
         - label: Operator
+          shape: controller
           asks: { en: sees only what is stored when it returns, zh-cn: 回来时只能看到当时保存的内容 }
           gets:
             - { when: { ready: 0 }, is: bad, text: { en: is down, zh-cn: 已停机 } }

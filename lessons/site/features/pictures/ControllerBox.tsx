@@ -1,6 +1,6 @@
 /** Draws a controller as an actor with its rules, and highlights those that apply. */
 import type { JSX } from 'preact'
-import { CONTROLLER_ICON } from '#shared/label-shapes.ts'
+import { CONTROLLER_ICON } from '#shared/box-shapes.ts'
 import { ActorCircle } from '../../ui/cluster/ActorCircle.tsx'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 

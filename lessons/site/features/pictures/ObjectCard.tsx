@@ -3,8 +3,8 @@
  * the result.
  */
 import type { ComponentChildren, JSX } from 'preact'
+import { type BoxShape, lookOf } from '#shared/box-shapes.ts'
 import { kindNamed } from '#shared/kind-shapes.ts'
-import { shapeOfLabel } from '#shared/label-shapes.ts'
 import { ObjectCard as Card, type CardProps, type Tone } from '#shared/object-card.ts'
 import type { Language } from '../../platform/language.ts'
 import { ActorCircle } from '../../ui/cluster/ActorCircle.tsx'
@@ -16,13 +16,22 @@ import './pictures.css'
 
 export type { Tone }
 
-/** It has the icon and the shape of the kind with which its heading begins. Without such a kind, it is a record. */
+/** The card of any other kind is a record. */
+const SHAPES_OF_KINDS: Readonly<Record<string, BoxShape>> = {
+  Pod: 'pod',
+  Service: 'service',
+  Node: 'node',
+  User: 'user',
+  Group: 'user',
+}
+
+/** It has the icon and the shape of the kind with which its heading begins. */
 export function ObjectCard(props: CardProps): JSX.Element {
   const word = /^[A-Z]\w*/.exec(props.kind)?.[0] ?? ''
   const kind = kindNamed(word)
-  const shape = shapeOfLabel(word)
-  const icon = shape?.icon ? <ActorCircle icon={shape.icon} /> : kind && <KindIcon kind={kind} />
-  return <Card icon={icon} shape={shape && shape.name !== 'record' ? `shape-${shape.name}` : undefined} {...props} />
+  const { shapeClass, actorIcon } = lookOf(SHAPES_OF_KINDS[word])
+  const icon = actorIcon ? <ActorCircle icon={actorIcon} /> : kind && <KindIcon kind={kind} />
+  return <Card icon={icon} shape={shapeClass} {...props} />
 }
 
 const POD_TONES: Readonly<Partial<Record<PodDisplayState, Tone>>> = { unready: 'warning', failing: 'bad' }

@@ -1,26 +1,25 @@
-/** A box of the diagrams `pipeline` and `store`, in the shape of what its label names. */
+/** A box of the diagrams `pipeline` and `store`. */
 import type { JSX } from 'preact'
-import { type ShapeName, shapeOfLabel } from '#shared/label-shapes.ts'
+import { type BoxShape, lookOf } from '#shared/box-shapes.ts'
 import type { Language } from '../../../platform/language.ts'
 import { ActorCircle } from '../../../ui/cluster/ActorCircle.tsx'
-import { type Text, textIn } from '../file/figure.ts'
+import type { Text } from '../file/figure.ts'
 import { DiagramText } from './DiagramText.tsx'
 
 interface LabelledBoxProps {
   readonly label: Text
   readonly note?: Text
   readonly language: Language
-  /** Replaces the shape that the label has. */
-  readonly shape?: ShapeName | undefined
+  readonly shape?: BoxShape | undefined
   readonly class: string
   readonly style?: JSX.CSSProperties
 }
 
 export function LabelledBox({ label, note = '', language, shape, ...attributes }: LabelledBoxProps): JSX.Element {
-  const named = shape ? { name: shape } : shapeOfLabel(textIn(label, 'en'))
+  const { shapeClass, actorIcon } = lookOf(shape)
   return (
-    <div {...attributes} class={`labelled-box ${attributes.class}${named ? ` shape-${named.name}` : ''}`}>
-      {named?.icon && <ActorCircle icon={named.icon} />}
+    <div {...attributes} class={`labelled-box ${attributes.class} ${shapeClass}`}>
+      {actorIcon && <ActorCircle icon={actorIcon} />}
       <b>
         <DiagramText text={label} language={language} />
       </b>

@@ -89,3 +89,10 @@ test('the command of a value cannot ask for too many Pods', () => {
   const file = fileWith('pipeline', GATES).replace('get configmap tea', 'scale deploy web --replicas=5000')
   expect(readFigure(file)).toContain('too many Pods')
 })
+
+test('a box has the shape that its file states, whatever its label says', async () => {
+  const gates = '[{ label: Pod }, { label: A, shape: kubelet, within: B, withinShape: node }]'
+  const data = await dataOf('pipeline', `gates: ${gates}, requests: [{ label: C, shape: record, at: [a, b] }]`)
+  const html = render(h(pipeline.Graphic as never, { data, language: 'en' } as never))
+  expect(html.match(/shape-\w+/g)).toEqual(['shape-node', 'shape-actor', 'shape-record'])
+})

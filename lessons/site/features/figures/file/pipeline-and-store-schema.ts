@@ -1,5 +1,6 @@
 /** The schemas of the diagrams `pipeline` and `store`. */
 import { z } from 'zod'
+import { BOX_SHAPES } from '#shared/box-shapes.ts'
 import { conditions, identifier, text } from './common-schema.ts'
 
 /** A text, or alternatives of which the first one whose conditions hold is shown. */
@@ -26,20 +27,29 @@ const values = z
   .refine((commands) => Object.keys(commands).length <= MAX_VALUES, `must have at most ${MAX_VALUES} commands`)
   .default({})
 
+/**
+ * What a box stands for: `record` (an object in the API server), `pod`, `service`, `node`, `disk`, `program`, or one of the actors
+ * `user`, `controller`, `scheduler` and `kubelet`. Leave it out for a question or a step.
+ */
+const shape = z.enum(BOX_SHAPES)
+
 const gate = z.strictObject({
   label: text,
   note,
   /** Neighbours with the same text here share a frame with that caption. */
   within: text.optional(),
+  /** The shape of that frame, on the first gate in it. */
+  withinShape: shape.extract(['record', 'pod', 'node', 'program']).optional(),
   /** The gate is hidden unless these conditions hold. */
   only: conditions.default({}),
-  /** By default, a label that begins with a kind or a part of Kubernetes, such as `ConfigMap` or `kubelet`, has its shape. */
-  shape: z.enum(['gate', 'pod', 'service', 'disk', 'node']).default('gate'),
+  /** `gate` is a plain box. */
+  shape: z.enum(['gate', ...BOX_SHAPES]).default('gate'),
 })
 
 const request = z.strictObject({
   label: text,
   note,
+  shape: shape.optional(),
   /** The request is hidden unless these conditions hold. */
   only: conditions.default({}),
   /**
@@ -81,7 +91,7 @@ const key = z.strictObject({ label: text, value: note, outside: z.boolean().defa
  * The end of an arrow from the store. `gets` is what it receives, `asks` is a text on the arrow, and `through` is a box
  * on it, such as the API server.
  */
-const reader = z.strictObject({ label: text, asks: note, through: note, gets: note })
+const reader = z.strictObject({ label: text, shape: shape.optional(), asks: note, through: note, gets: note })
 
 /**
  * Draws a cylinder with a row for each key. Whenever a value differs from the previous frame, it adds a column, and

@@ -1,7 +1,8 @@
 /** Says who has written to the live object in the latest command, and why: the one who merges the file, or another field manager. */
+
+import { CONTROLLER_ICON } from '#shared/box-shapes.ts'
 import { CAST } from '#shared/drawing/acts/cast.ts'
 import type { ActorLook, Box } from '#shared/drawing/model.ts'
-import { CONTROLLER_ICON } from '#shared/label-shapes.ts'
 import type { AppliedField, AppliedFields } from './data.ts'
 import { isVersion, writeRulesOf } from './rules.ts'
 import type { AppliedStrings } from './strings.ts'

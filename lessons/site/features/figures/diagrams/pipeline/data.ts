@@ -1,5 +1,6 @@
 /** Follows each request of a figure's `pipeline` through its gates, as far as the cluster's present state lets it go. */
 
+import type { BoxShape } from '#shared/box-shapes.ts'
 import type { PictureInFigure } from '../../../pictures/picture.ts'
 import type { Text } from '../../file/figure.ts'
 import type { PipelineDefinition } from '../../file/pipeline-and-store-schema.ts'
@@ -22,12 +23,14 @@ export interface PipelineGate {
   readonly label: Text
   readonly note: Note
   readonly within: Text
-  readonly shape: PipelineDefinition['gates'][number]['shape']
+  readonly shape: BoxShape | undefined
+  readonly withinShape: BoxShape | undefined
 }
 
 export interface PipelineRequest {
   readonly label: Text
   readonly note: Note
+  readonly shape: BoxShape | undefined
   /** One for each gate. */
   readonly crossings: readonly Crossing[]
   readonly isThrough: boolean
@@ -41,7 +44,7 @@ export interface Pipeline {
 
 const goesOn = ({ verdict }: Crossing): boolean => verdict === 'pass' || verdict === 'skip'
 
-function follow({ label, note, at, result }: WrittenRequest, measures: Measures): PipelineRequest {
+function follow({ label, note, shape, at, result }: WrittenRequest, measures: Measures): PipelineRequest {
   const crossings: Crossing[] = []
   for (const cases of at) {
     const { is = 'pass', text } = chosenCase(cases, measures)
@@ -50,6 +53,7 @@ function follow({ label, note, at, result }: WrittenRequest, measures: Measures)
   return {
     label: filled(label, measures),
     note: chosenCase(note, measures),
+    shape,
     crossings,
     isThrough: crossings.every(goesOn),
     result: chosenCase(result, measures),
@@ -61,11 +65,12 @@ export function diagramData(run: FigureRun): Pipeline {
   const measures = measuresWith(run, values)
   const hasGate = (_item: unknown, index: number): boolean => isSetAndMet(measures, gates[index]!.only)
   return {
-    gates: gates.filter(hasGate).map(({ label, note, within = '', shape }) => ({
+    gates: gates.filter(hasGate).map(({ label, note, within = '', shape, withinShape }) => ({
       label: filled(label, measures),
       note: chosenCase(note, measures),
       within: filled(within, measures),
-      shape,
+      shape: shape === 'gate' ? undefined : shape,
+      withinShape,
     })),
     requests: requests
       .filter(({ only }) => isSetAndMet(measures, only))

@@ -3,7 +3,7 @@
  * the tracks and one across them, so that the styles can turn the whole drawing on a narrow screen.
  */
 
-import { shapeOfLabel } from '#shared/label-shapes.ts'
+import { lookOf } from '#shared/box-shapes.ts'
 import { Table } from '#shared/table.ts'
 import type { Language } from '../../../../platform/language.ts'
 import type { Tone } from '../../../pictures/ObjectCard.tsx'
@@ -64,11 +64,10 @@ function Frames({ gates, language }: { readonly gates: readonly PipelineGate[]; 
   const frames = captions.map((caption, first) => {
     if (caption === '' || caption === captions[first - 1]) return null
     const end = captions.findIndex((other, index) => index > first && other !== caption)
-    const shape = shapeOfLabel(textIn(gates[first]!.within, 'en'))
     return (
       <div
         key={first}
-        class={`pipeline-frame${shape ? ` shape-${shape.name}` : ''}`}
+        class={`pipeline-frame ${lookOf(gates[first]!.withinShape).shapeClass}`}
         style={placeOf(`${alongOf(first) - 1} / ${alongOf(end) - 1}`, 1)}
       >
         <b>
@@ -85,7 +84,7 @@ const GateCard = ({ gate: { label, note, shape }, language, index }: PartProps &
     label={label}
     note={note.text}
     language={language}
-    shape={shape === 'gate' ? undefined : shape}
+    shape={shape}
     class={`pipeline-gate tone-${note.is ?? 'neutral'}`}
     style={placeOf(alongOf(index), GATES_ACROSS)}
   />
@@ -101,7 +100,7 @@ const Doors = ({ verdict, text, language, index, across }: PartProps & Crossing 
 )
 
 function Track({ request, language, index }: PartProps & { readonly request: PipelineRequest }) {
-  const { label, note, crossings, isThrough, result } = request
+  const { label, note, shape, crossings, isThrough, result } = request
   const across = GATES_ACROSS + 1 + index
   return (
     <>
@@ -109,6 +108,7 @@ function Track({ request, language, index }: PartProps & { readonly request: Pip
         label={label}
         note={note.text}
         language={language}
+        shape={shape}
         class={`pipeline-request tone-${note.is ?? 'changed'}`}
         style={placeOf(1, across)}
       />

@@ -1,5 +1,6 @@
 /** Reads the keys of a figure's `store` for each frame, and keeps a revision whenever one of them has changed. */
 
+import type { BoxShape } from '#shared/box-shapes.ts'
 import type { PictureInFigure } from '../../../pictures/picture.ts'
 import type { Text } from '../../file/figure.ts'
 import type { StoreDefinition } from '../../file/pipeline-and-store-schema.ts'
@@ -20,6 +21,7 @@ export interface Revision {
 
 export interface StoreReader {
   readonly label: Text
+  readonly shape: BoxShape | undefined
   readonly asks: Note
   readonly through: Note
   readonly gets: Note
@@ -87,8 +89,9 @@ export function diagramData(run: FigureRun): StoreData {
     revisions: revisions.slice(-MAX_REVISIONS),
     next: chosenCase(store.next, measures).text,
     ...(store.copy && { copy: { heading: filled(store.copy.label, measures), values: copied ?? [] } }),
-    readers: store.readers.map(({ label, asks, through, gets }) => ({
+    readers: store.readers.map(({ label, shape, asks, through, gets }) => ({
       label: filled(label, measures),
+      shape,
       asks: chosenCase(asks, measures),
       through: chosenCase(through, measures),
       gets: chosenCase(gets, measures),

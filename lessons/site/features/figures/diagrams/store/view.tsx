@@ -59,7 +59,7 @@ const Column = ({ revision: { heading, values }, rows, column, age, language, re
   </>
 )
 
-const Reader = ({ label, asks, through, gets, language }: StoreReader & { readonly language: Language }) => (
+const Reader = ({ label, shape, asks, through, gets, language }: StoreReader & { readonly language: Language }) => (
   <div class="store-reader">
     <div class="store-read">
       {through.text !== '' && (
@@ -71,7 +71,13 @@ const Reader = ({ label, asks, through, gets, language }: StoreReader & { readon
         </span>
       )}
     </div>
-    <LabelledBox label={label} note={gets.text} language={language} class={`tone-${gets.is ?? 'neutral'}`} />
+    <LabelledBox
+      label={label}
+      note={gets.text}
+      shape={shape}
+      language={language}
+      class={`tone-${gets.is ?? 'neutral'}`}
+    />
   </div>
 )
 
