@@ -19,6 +19,12 @@ test('"the controller" is not the node controller', () => {
   expect(termsOf({ kind: 'node-controller', name: 'Node controller' })).not.toContain('controller')
 })
 
+test('"you" names no part', () => {
+  expect(termsOf({ kind: 'user', name: 'kubectl drain' })).toEqual(['kubectl drain'])
+  expect(termsOf({ kind: 'user', name: 'You' })).toEqual([])
+  expect(termsOf({ kind: 'Client', name: '你' })).toEqual([])
+})
+
 test.each([
   ['The scheduler gives Pods a node.', ['scheduler', 'Pods', 'node']],
   ['Nodes serve a customer.', ['Nodes', 'customer']],

@@ -18,6 +18,8 @@ const ACTOR_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries(CAST).map(([kind, { texts }]) => [kind, Object.values(texts).map(([name]) => name)]),
 )
 
+const READER_NAMES = ACTOR_NAMES.get('user')!
+
 /** A text calls these by their own names, such as "Ana" or "etcd", and not by their kind. */
 const NAMED_KINDS = ['Client', 'Component']
 
@@ -41,6 +43,9 @@ const asOrdinaryWord = (name: string): string => name.toLowerCase().replace(/(?<
 
 /** The words, in the singular, with which a text can name the part. */
 export function termsOf({ kind, name }: Part): readonly string[] {
+  // A lesson says "you" in most paragraphs, and rarely means a part of the figure.
+  if (READER_NAMES.includes(name)) return []
+  if (kind === 'user') return [asOrdinaryWord(name)]
   const actorNames = ACTOR_NAMES.get(kind)
   if (actorNames) {
     // A text calls the node controller by its full name.

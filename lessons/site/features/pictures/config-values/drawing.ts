@@ -16,6 +16,9 @@ const MAX_LENGTH = 40
 /** It is wide enough for the Pod's longest status. */
 const SINGLE_VALUE: Grid = { rows: 1, columns: 1, lines: 5, width: 290 }
 
+/** Where the kubelet stands, as a share of the width. */
+const KUBELET_AT = 0.715
+
 export const shortened = (text: string): string => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text)
 
 const recordId = ({ kind, name }: ConfigValue): string => `${kind} ${name}`
@@ -46,7 +49,10 @@ function valueBox({ route, target, seen, state }: ConfigValue, index: number, la
   }
 }
 
-/** It points at the file that it will rewrite, or else at the Pod. At a start it says what it has read, and while it is idle when it would act. */
+/**
+ * The kubelet points at the file that it will rewrite, or else at the first variable. When it starts a container, it says which kind
+ * of record it has read. While it is idle, it says when it will next read one.
+ */
 function kubeletOf({ data: { node, values }, language, cast }: ViewProps<ConfigValues>): DrawnActor | undefined {
   const shown = cast?.actors.find((actor) => actor.name === 'kubelet' && actor.node === node)
   if (!cast || !shown) return undefined
@@ -88,5 +94,5 @@ export function configDrawing(props: ViewProps<ConfigValues>): Drawing {
     )
     return { knowledge: [records], rows: [[pod]], links: copies }
   }
-  return { knowledge: [records], rows: [[{ ...kubelet.box, at: 0.715 }], [pod]], links: kubelet.links }
+  return { knowledge: [records], rows: [[{ ...kubelet.box, at: KUBELET_AT }], [pod]], links: kubelet.links }
 }

@@ -7,6 +7,7 @@ import type { CastName } from '#shared/drawing/acts/cast.ts'
 import { type DrawnActor, drawnActor } from '#shared/drawing/acts/drawn-actors.ts'
 import type { Box, Drawing, Line, Link, Tone } from '#shared/drawing/model.ts'
 import { POD_TONES } from '#shared/drawing/pod-states.ts'
+import { nameIn } from '../../../ui/cluster/object-names.ts'
 import type { ViewProps } from '../picture.ts'
 import { podStateText } from '../pod-state-text.ts'
 import type { Backing, Claim, Volumes } from './data.ts'
@@ -100,10 +101,11 @@ function diskBox({ data: { contents }, language, cast }: ViewProps<Volumes>, vol
   return { ...disk, status: strings.deleted, tone: 'gone', emphasis: wasDeleted ? undefined : 'hidden' }
 }
 
-const nameIn = ({ key }: Subject): string => key.slice(key.indexOf('/') + 1)
-
-/** An actor that has not acted since the reader's input says what the state of the claim shows of its work. */
-function withStanding(actor: DrawnActor, name: CastName, { data, language }: ViewProps<Volumes>): DrawnActor {
+/**
+ * A figure can begin after an actor has done its work, or while it waits without a deadline. The run then has no act to show, so the
+ * message is derived from the claim, such as that no volume fits it.
+ */
+function withMessageFromClaim(actor: DrawnActor, name: CastName, { data, language }: ViewProps<Volumes>): DrawnActor {
   const { claim, volume, pods = [] } = data.chains[0] ?? {}
   const { box } = actor
   const { standing } = STRINGS[language]
@@ -124,16 +126,18 @@ function actorsOf(props: ViewProps<Volumes>, hasVolumes: boolean): ReadonlyMap<C
   if (!cast) return new Map()
   const targetOf = (subject: Subject, { name }: { readonly name: CastName }): string => {
     if (name === 'provisioner') return DISK_ID
-    if (subject.kind === 'Pod') return nameIn(subject)
+    if (subject.kind === 'Pod') return nameIn(subject.key)
     if (subject.kind !== 'PersistentVolume') return CLAIM_ID
-    return hasVolumes ? volumeId(nameIn(subject)) : NO_VOLUME_ID
+    return hasVolumes ? volumeId(nameIn(subject.key)) : NO_VOLUME_ID
   }
   const nameOf = (subject: Subject): string => {
     if (subject.kind === 'Pod') return cast.context.nameOf(subject)
-    return isProvisioned(nameIn(subject)) ? STRINGS[language].theVolume : nameIn(subject)
+    return isProvisioned(nameIn(subject.key)) ? STRINGS[language].theVolume : nameIn(subject.key)
   }
   const context = { ...cast.context, targetOf, nameOf }
-  return new Map(cast.actors.map((shown) => [shown.name, withStanding(drawnActor(context, shown), shown.name, props)]))
+  return new Map(
+    cast.actors.map((shown) => [shown.name, withMessageFromClaim(drawnActor(context, shown), shown.name, props)]),
+  )
 }
 
 const linkOf = (from: string, to: string, isBroken = false): Link => ({
