@@ -144,15 +144,17 @@ export type WaitReason =
   | { readonly type: 'probe'; readonly probe: ProbeKind; readonly failures: number; readonly threshold: number }
   | { readonly type: 'restart-back-off' | 'pull-back-off' }
   /** For a container to end its preStop hook, or to exit after SIGTERM, within the grace period. */
-  | { readonly type: 'pre-stop' | 'grace-period' }
+  | { readonly type: 'grace-period' }
+  /** For a preStop hook. With `isSleep` the wait ends with the hook, and otherwise with the grace period. */
+  | { readonly type: 'pre-stop'; readonly isSleep?: true }
   /** For the kubelet's next sync of a Pod, in which it writes a changed ConfigMap or Secret to the Pod's volume. */
   | { readonly type: 'volume-sync' }
   /** For the next attempt to mount a volume, or to set the variables of a container. */
   | { readonly type: 'mount-retry' | 'config-retry' }
   /** For the end of an autoscaler's stabilization window, after which it scales down. */
   | { readonly type: 'stabilization' }
-  /** For kube-proxy's next synchronization, in which it learns of changed endpoints. */
-  | { readonly type: 'proxy-sync' }
+  /** For kube-proxy's next synchronization, in which it learns of changed endpoints. `isLeaving` is set for a Pod that is no longer listed. */
+  | { readonly type: 'proxy-sync'; readonly isLeaving?: true }
 
 /** The `until` of a wait that only a change in the cluster can end. Unlike infinity, JSON can hold it. */
 export const NO_DEADLINE: Millis = Number.MAX_SAFE_INTEGER

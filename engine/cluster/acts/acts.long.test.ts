@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { minutes, seconds } from '../../std/time.ts'
+import { addOnLocation } from '../presets/add-ons.ts'
 import type { Action } from './act.ts'
 import { clusterWith, createPod, runAfter, type SmallRun } from './run-fixtures.ts'
 
@@ -131,10 +132,26 @@ describe('Services', () => {
 })
 
 test('the scheduler chooses a node, and then the claim is bound to a new volume', () => {
-  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+  const storageClass = JSON.stringify({
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name: 'disks' },
+    provisioner: 'disk.csi.example.com',
+    volumeBindingMode: 'WaitForFirstConsumer',
+  })
+  const spec = {
+    storageClassName: 'disks',
+    accessModes: ['ReadWriteOnce'],
+    resources: { requests: { storage: '1Gi' } },
+  }
   const claim = JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec })
   const pod = createPod({}, { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] })
-  const run = runAfter(EMPTY, `echo '${claim}' | kubectl apply -f -; ${pod}`, seconds(30))
+  const start = clusterWith(
+    'one-node',
+    `kubectl apply -f ${addOnLocation('disk-driver')}`,
+    `echo '${storageClass}' | kubectl apply -f -`,
+  )
+  const run = runAfter(start, `echo '${claim}' | kubectl apply -f -; ${pod}`, seconds(30))
   expect(actionsIn(run, 'select-node', 'bind-volume', 'bind')).toEqual([
     { type: 'select-node', node: 'node-1' },
     { type: 'bind-volume', volume: expect.stringMatching(/^pvc-/) },

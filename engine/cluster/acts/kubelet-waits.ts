@@ -8,20 +8,31 @@ import { mountBackOff } from '../../node/kubelet/volumes/volume-manager.ts'
 import { upcoming } from '../../std/agenda.ts'
 import { getOwn } from '../../std/own.ts'
 import { sortedEntries } from '../../std/sorted.ts'
+import { type Millis, seconds } from '../../std/time.ts'
 import type { World } from '../world.ts'
 import { kubeletOn, subjectOf, type Wait } from './act.ts'
 import { failuresOf, failureThresholdOf } from './kubelet-actions.ts'
 
 type PodWait = Pick<Wait, 'reason' | 'since' | 'until'>
 
-export const stoppingWaits = ({ stopping }: PodRecord): readonly PodWait[] =>
-  Object.values(stopping)
-    .filter(({ stage }) => stage !== 'waiting')
-    .map(({ stage, since, deadline }) => ({
-      reason: { type: stage === 'hook' ? 'pre-stop' : 'grace-period' },
-      since,
-      until: deadline,
-    }))
+/** How long the preStop hook of a container sleeps. Undefined for another kind of hook, whose end cannot be known. */
+function preStopSleepOf({ pod: { spec }, runtime }: PodRecord, id: string): Millis | undefined {
+  const name = runtime.containers.find((container) => container.id === id)?.name
+  const container = [...(spec.initContainers ?? []), ...spec.containers].find((one) => one.name === name)
+  const sleep = container?.lifecycle?.preStop?.sleep
+  return sleep && seconds(Number(sleep.seconds))
+}
+
+export const stoppingWaits = (record: PodRecord): readonly PodWait[] =>
+  Object.entries(record.stopping)
+    .filter(([, { stage }]) => stage !== 'waiting')
+    .map(([id, { stage, since, deadline }]) => {
+      if (stage !== 'hook') return { reason: { type: 'grace-period' }, since, until: deadline }
+      const sleep = preStopSleepOf(record, id)
+      return sleep !== undefined && since + sleep < deadline
+        ? { reason: { type: 'pre-stop', isSleep: true }, since, until: since + sleep }
+        : { reason: { type: 'pre-stop' }, since, until: deadline }
+    })
 
 /** A probe matters while it fails, or while the container has yet to pass it. A liveness probe counts as passed at first. */
 function probeWaits({ probes, runtime }: PodRecord, container: Container): readonly PodWait[] {

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
+import { addOnLocation, PATCH_METRICS_SERVER } from '../presets/add-ons.ts'
 import { type Action, NO_DEADLINE, type WaitReason } from './act.ts'
 import { clusterWith, createPod, runAfter, type SmallRun } from './run-fixtures.ts'
 import { heartbeatsDue, waitsOf } from './waits.ts'
@@ -52,7 +53,8 @@ test('a node controller that is restarted counts again', () => {
 describe('an idle workload', () => {
   const start = clusterWith(
     'one-node',
-    'kubefold addons enable metrics-server',
+    `kubectl apply -f ${addOnLocation('metrics-server')}`,
+    PATCH_METRICS_SERVER,
     'kubectl create deployment web --image=nginx:1.27 --replicas=3',
     'kubectl set resources deployment web --requests=cpu=100m',
   )
@@ -99,8 +101,15 @@ test('a pull is repeated after its back-off', () => {
 test('the hook and the signal share the grace period, at whose end the container is killed', () => {
   const stubborn = createPod({ command: ['sleep', '1d'], lifecycle: { preStop: { sleep: { seconds: 2 } } } })
   const run = runAfter(clusterWith('one-node', stubborn), 'kubectl delete pod web', seconds(40))
-  expectOnTime(delaysIn(run, 'pre-stop', 'sigkill'), 1, AT_ONCE)
+  expectOnTime(delaysIn(run, 'pre-stop', 'sigterm'), 1, AT_ONCE)
   expectOnTime(delaysIn(run, 'grace-period', 'sigkill'), 1, AT_ONCE)
+})
+
+test('the wait for a hook that runs a command ends with the grace period', () => {
+  const pod = createPod({ lifecycle: { preStop: { exec: { command: ['sleep', '5'] } } } })
+  const { world } = runAfter(clusterWith('one-node', pod), 'kubectl delete pod web', seconds(1))
+  const waits = waitsOf(world).map(({ reason, since, until }) => [reason, until - since])
+  expect(waits).toEqual([[{ type: 'pre-stop' }, seconds(30)]])
 })
 
 test('kube-proxy learns of a change that follows another only at its next synchronization', () => {

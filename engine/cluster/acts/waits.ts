@@ -78,7 +78,7 @@ function proxyWaits(world: World): readonly Wait[] {
   const { added, removed } = ruleChangesBetween(storeSeenByProxy(world), storeOf(world))
   return [...removed, ...added].map((key) => ({
     actor: KUBE_PROXY,
-    reason: { type: 'proxy-sync' },
+    reason: { type: 'proxy-sync', ...(removed.includes(key) && { isLeaving: true }) },
     subject: { kind: 'Pod', key },
     since: until - PROXY_MIN_SYNC_PERIOD,
     until,
