@@ -199,8 +199,9 @@ function wayFromActor(placement: Placement, actor: Place, to: Place): Way {
   const end = { x: rightOf(to), y: left.y }
   if (end.x <= left.x && !isObstructed(placement, left, end)) return straight(left, end)
   const below = { x: middleOf(to), y: bottomOf(to) }
+  const corner = { x, y: Math.max(actor.y + CIRCLE, below.y) }
   const level = placement.bands[actor.band]!.bottom + ARCH_HEIGHT
-  return { points: curve({ x, y: actor.y + CIRCLE }, below, level), middle: below }
+  return { points: [{ x, y: actor.y + CIRCLE }, ...curve(corner, below, level)], middle: below }
 }
 
 /** Without `to`, the way ends in the open. */

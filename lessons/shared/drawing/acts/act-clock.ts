@@ -14,6 +14,8 @@ export interface ActClockProps {
   readonly origin: Millis
   /** What the reader did at that time, such as the label of a button or a command. */
   readonly input: string | undefined
+  /** The input has replaced the cluster, and has not changed the one that ran before. */
+  readonly isNewRun?: boolean | undefined
   /** Undefined if there is no such act. */
   readonly onPrevious: (() => void) | undefined
   readonly onNext: (() => void) | undefined
@@ -28,7 +30,8 @@ const ICONS = {
 const icon = (name: keyof typeof ICONS): ComponentChildren =>
   h('svg', { viewBox: '0 0 16 16', 'aria-hidden': true }, h('path', { d: ICONS[name] }))
 
-export function ActClock({ language, activity, origin, input, onPrevious, onNext }: ActClockProps): ComponentChildren {
+export function ActClock(props: ActClockProps): ComponentChildren {
+  const { language, activity, origin, input, isNewRun, onPrevious, onNext } = props
   const strings = ACT_STRINGS[language]
   // A button that is `disabled` would lose the focus.
   const stepper = (name: 'previous' | 'next', onClick: (() => void) | undefined): ComponentChildren =>
@@ -46,7 +49,7 @@ export function ActClock({ language, activity, origin, input, onPrevious, onNext
     icon('clock'),
     el('b', stopwatchText(isPrecise ? Math.max(0, actAt - origin) : elapsed, isPrecise)),
     ' ',
-    el('span', input === undefined ? strings.beforeInput : strings.after(input)),
+    el('span', input === undefined ? strings.beforeInput : strings[isNewRun ? 'inNewRun' : 'after'](input)),
     stepper('previous', onPrevious),
     stepper('next', onNext),
   )

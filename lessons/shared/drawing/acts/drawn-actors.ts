@@ -7,7 +7,7 @@ import type { ActorLook, Box, Link } from '../model.ts'
 import { CAST, type CastName, castNameOf } from './cast.ts'
 import type { ActStep } from './steps.ts'
 import { ACT_STRINGS } from './strings.ts'
-import { actText, type Wording, waitText } from './wording.ts'
+import { actText, noticeText, type Wording, waitText } from './wording.ts'
 
 /** What the actors of a cluster are doing at one moment, as plain data. */
 export interface Activity {
@@ -16,6 +16,8 @@ export interface Activity {
   readonly steps: readonly ActStep[]
   /** The last step is being played. */
   readonly isActing: boolean
+  /** Set just after the reader's input, before anybody has reacted: the acts of the step that follows. */
+  readonly upcoming?: readonly Act[] | undefined
   /** The one that ends first comes first. */
   readonly waits: readonly Wait[]
   /** The programs that are stopped, and the nodes whose kubelet does not run. */
@@ -59,11 +61,14 @@ interface Speech extends Omit<ActorLook, 'icon'> {
 /** Waits that end within this time of each other are shown as one. */
 const SAME_END: Millis = 1000
 
+/** Such a wait must not hide one that ends in a restart, or one during which requests fail. */
+const isHarmless = ({ reason }: Wait): boolean =>
+  (reason.type === 'probe' && reason.probe === 'readiness') || (reason.type === 'proxy-sync' && !reason.isLeaving)
+
 function waitSpeech(context: ActorContext, shown: ShownActor): Speech | undefined {
   const { waits, now } = context.activity
   const own = waits.filter(({ actor }) => plays(shown, actor))
-  // A readiness probe runs often, and would hide a wait that ends in a restart.
-  const first = own.find(({ reason }) => reason.type !== 'probe' || reason.probe !== 'readiness') ?? own[0]
+  const first = own.find((wait) => !isHarmless(wait)) ?? own[0]
   if (!first) return undefined
   const together = own.filter(({ reason, until }) => jsonEquals(reason, first.reason) && until - first.until < SAME_END)
   return {
@@ -75,7 +80,15 @@ function waitSpeech(context: ActorContext, shown: ShownActor): Speech | undefine
   }
 }
 
-/** An actor shows its present act, or else its wait, or else its last act, or else its job. */
+/** A controller or the scheduler acts because it has seen a difference. What a kubelet does next may have been due anyway. */
+function noticeSpeech(context: ActorContext, shown: ShownActor): Speech | undefined {
+  const { upcoming = [] } = context.activity
+  const acts = upcoming.filter(({ actor }) => plays(shown, actor) && ['controller', 'scheduler'].includes(actor.role))
+  if (acts.length === 0) return undefined
+  return { state: 'waiting', text: noticeText(context, acts), subjects: acts.map(({ subject }) => subject) }
+}
+
+/** An actor shows its present act, or else what it has noticed, or else its wait, or else its last act, or else its job. */
 function speechOf(context: ActorContext, shown: ShownActor): Speech {
   const { language, activity } = context
   const member = CAST[shown.name]
@@ -84,7 +97,7 @@ function speechOf(context: ActorContext, shown: ShownActor): Speech {
 
   const isOwn = ({ actor }: Act): boolean => plays(shown, actor)
   const step = activity.steps.findLast(({ acts }) => acts.some(isOwn))
-  const wait = waitSpeech(context, shown)
+  const wait = noticeSpeech(context, shown) ?? waitSpeech(context, shown)
   if (!step) return wait ?? { state: 'idle', text: member.texts[language][1], subjects: [] }
 
   const acts = step.acts.filter(isOwn)

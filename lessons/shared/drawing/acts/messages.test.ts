@@ -53,12 +53,12 @@ describe('the wording', () => {
     ],
     [
       { type: 'scale', from: 1, to: 2, cause: { type: 'room', found: 3, most: 4 } },
-      'had 3, may have 4: grows web-a to 2',
-      '原有 3 个，上限 4 个：把 web-a 增到 2',
+      'room for 1 more: grows web-a to 2',
+      '还能再加 1 个：把 web-a 增到 2',
     ],
     [
       { type: 'scale', from: 3, to: 2, cause: { type: 'spare', ready: 4, least: 3 } },
-      'had 4 ready, needs 3: shrinks web-a to 2',
+      'has 4 ready, needs 3: shrinks web-a to 2',
       '4 个就绪，只需 3 个：把 web-a 减到 2',
     ],
   ])('of %o has its reason, if that is known', (action, english, chinese) => {
@@ -127,6 +127,25 @@ describe('an actor', () => {
     )
     const next = { number: 5, acts: [act({ type: 'create' }, 'web-b', controllerNamed('replicaset-controller'))] }
     expect(drawn({ steps: [...STEPS, next], isActing: true }).box.actor).toMatchObject({ state: 'acted', number: 4 })
+  })
+
+  test.each<[Action, string]>([
+    [{ type: 'create', count: { found: 1, wanted: 2 } }, 'counts 1 Pod, but wants 2'],
+    [{ type: 'delete', count: { found: 3, wanted: 2 } }, 'counts 3 Pods, but wants 2'],
+    [{ type: 'create' }, 'sees the change'],
+    [{ type: 'bind', node: 'node-1' }, 'sees web-a without a node'],
+    [{ type: 'unlist-endpoint' }, 'sees that its list is out of date'],
+    [{ type: 'add-version' }, 'sees a new Pod template'],
+    [{ type: 'adopt' }, 'sees the change'],
+  ])('says what it sees before %o', (action, status) => {
+    const upcoming = [act(action, 'web-a', controllerNamed('replicaset-controller'))]
+    const { box, links } = drawn({ upcoming }, { name: 'replicaset-controller' })
+    expect([box.status, links.map(({ type }) => type)]).toEqual([status, ['wait']])
+    expect(drawn({ upcoming }, { name: 'scheduler' }).box.actor!.state).toBe('idle')
+  })
+
+  test('claims to see nothing if it is a kubelet, whose next act may have been due anyway', () => {
+    expect(drawn({ upcoming: STEPS[0]!.acts }).box.actor!.state).toBe('idle')
   })
 
   test('shows the share of a wait that is left, unless it has no deadline', () => {

@@ -18,8 +18,8 @@ const EN: Reasons = {
     if (cause.type === 'recreate') return 'old Pods go first'
     if (cause.type === 'unready') return 'unready Pods go first'
     return cause.type === 'room'
-      ? `had ${cause.found}, may have ${cause.most}`
-      : `had ${cause.ready} ready, needs ${cause.least}`
+      ? `room for ${cause.most - cause.found} more`
+      : `has ${cause.ready} ready, needs ${cause.least}`
   },
   obstacles: {
     cpu: 'too little CPU left',
@@ -56,7 +56,7 @@ const ZH_CN: typeof EN = {
     if (cause.type === 'recreate') return '先停掉旧 Pod'
     if (cause.type === 'unready') return '先停掉未就绪的 Pod'
     return cause.type === 'room'
-      ? `原有 ${cause.found} 个，上限 ${cause.most} 个`
+      ? `还能再加 ${cause.most - cause.found} 个`
       : `${cause.ready} 个就绪，只需 ${cause.least} 个`
   },
   obstacles: {

@@ -4,7 +4,7 @@
  */
 
 import { pluralOfKind } from '#engine/api/plural-of-kind.ts'
-import type { Action, WaitReason } from '#engine/cluster/acts/act.ts'
+import type { Action, PodCount, WaitReason } from '#engine/cluster/acts/act.ts'
 import type { DrawingLanguage } from '../descriptions.ts'
 import { REASONS } from './reasons.ts'
 
@@ -40,7 +40,7 @@ const EN = {
   acts: {
     create: (what, { count }) => `${enReason(count && REASONS.en.count(count))}creates ${what}`,
     delete: (what, { count }) => `${enReason(count && REASONS.en.count(count))}deletes ${what}`,
-    'add-version': (what) => `new template: adds a ReplicaSet, ${what}`,
+    'add-version': (what) => `new template: creates ${what}`,
     'fail-to-create': () => 'asks for a Pod, but the API server refuses it',
     evict: (what, { cause }) => `${enReason(cause && REASONS.en.evictions[cause])}evicts (deletes) ${what}`,
     'delete-node': (what) => `the instance is gone: deletes ${what}`,
@@ -100,14 +100,23 @@ const EN = {
         : `next ${PROBES[probe].en} probe of ${what} in ${left}`,
     'restart-back-off': (what, left) => `backs off, restarts ${what} in ${left}`,
     'pull-back-off': (what, left) => `backs off, pulls again for ${what} in ${left}`,
-    'pre-stop': (what, left) => `waits for preStop of ${what}, ${left} at most`,
+    'pre-stop': (what, left, { isSleep }) =>
+      isSleep ? `preStop pauses: tells ${what} to stop in ${left}` : `waits for preStop of ${what}, ${left} at most`,
     'grace-period': (what, left) => `waits for ${what} to stop, kills it in ${left}`,
     'volume-sync': (what, left) => `rewrites the volume of ${what} at its next sync, in ${left}`,
     'mount-retry': (what, left) => `cannot mount a volume of ${what}, retries in ${left}`,
     'config-retry': (what, left) => `cannot set the variables of ${what}, retries in ${left}`,
     stabilization: (_what, left) => `wants fewer Pods, but waits for ${left}`,
-    'proxy-sync': (what, left) => `learns about ${what} only in ${left}`,
+    'proxy-sync': (what, left, { isLeaving }) =>
+      `${isLeaving ? 'still sends to' : 'does not yet send to'} ${what}, catches up in ${left}`,
   } satisfies WaitTexts as WaitTexts,
+  notices: {
+    count: ({ found, wanted }: PodCount) => `counts ${found} ${found === 1 ? 'Pod' : 'Pods'}, but wants ${wanted}`,
+    noNode: (what: string) => `sees ${what} without a node`,
+    endpoints: 'sees that its list is out of date',
+    template: 'sees a new Pod template',
+    change: 'sees the change',
+  },
   /** For the Pods of one step, if they go to several nodes. */
   bindSeveral: (what: string) => `chooses nodes for ${what}`,
   pair: (first: string, second: string) => `${first} and ${second}`,
@@ -115,6 +124,7 @@ const EN = {
   seconds: (seconds: number) => `${seconds} s`,
   stopped: 'is not running',
   after: (input: string) => `after “${input}”`,
+  inNewRun: (input: string) => `in a new cluster with “${input}”`,
   beforeInput: 'since the start',
   previous: 'Previous act',
   next: 'Next act',
@@ -125,7 +135,7 @@ const ZH_CN: typeof EN = {
   acts: {
     create: (what, { count }) => `${zhReason(count && REASONS['zh-cn'].count(count))}创建 ${what}`,
     delete: (what, { count }) => `${zhReason(count && REASONS['zh-cn'].count(count))}删除 ${what}`,
-    'add-version': (what) => `新的模板：新建 ReplicaSet（${what}）`,
+    'add-version': (what) => `模板变了：创建 ${what}`,
     'fail-to-create': () => '请求创建 Pod，却被 API 服务器拒绝',
     evict: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].evictions[cause])}驱逐（删除）${what}`,
     'delete-node': (what) => `实例已不存在：删除 ${what}`,
@@ -184,13 +194,21 @@ const ZH_CN: typeof EN = {
         : `${left}后对 ${what} 做${PROBES[probe]['zh-cn']}探测`,
     'restart-back-off': (what, left) => `退避中，${left}后重启 ${what}`,
     'pull-back-off': (what, left) => `退避中，${left}后再为 ${what} 拉取镜像`,
-    'pre-stop': (what, left) => `等待 ${what} 的 preStop，最多 ${left}`,
+    'pre-stop': (what, left, { isSleep }) =>
+      isSleep ? `preStop 正在等待：${left}后通知 ${what} 停止` : `等待 ${what} 的 preStop，最多 ${left}`,
     'grace-period': (what, left) => `等待 ${what} 停止，${left}后强行终止`,
     'volume-sync': (what, left) => `${left}后同步 ${what}，届时重写它的卷`,
     'mount-retry': (what, left) => `无法挂载 ${what} 的卷，${left}后重试`,
     'config-retry': (what, left) => `无法设置 ${what} 的环境变量，${left}后重试`,
     stabilization: (_what, left) => `想减少 Pod，但还要等 ${left}`,
-    'proxy-sync': (what, left) => `规则滞后，${left}后才得知 ${what} 的变化`,
+    'proxy-sync': (what, left, { isLeaving }) => `${isLeaving ? '仍在' : '还没有'}把请求发给 ${what}，${left}后更新`,
+  },
+  notices: {
+    count: ({ found, wanted }) => `数到 ${found} 个 Pod，但应有 ${wanted} 个`,
+    noNode: (what) => `发现 ${what} 还没有节点`,
+    endpoints: '发现列表已经过时',
+    template: '发现了新的 Pod 模板',
+    change: '发现了这个变化',
   },
   bindSeveral: (what) => `为 ${what} 选择节点`,
   pair: (first, second) => `${first} 和 ${second}`,
@@ -198,6 +216,7 @@ const ZH_CN: typeof EN = {
   seconds: (seconds) => `${seconds} 秒`,
   stopped: '没有运行',
   after: (input) => `自“${input}”起`,
+  inNewRun: (input) => `新集群，设置为“${input}”`,
   beforeInput: '自开始起',
   previous: '上一个动作',
   next: '下一个动作',

@@ -45,6 +45,28 @@ export function actText(wording: Wording, acts: readonly Act[]): string {
   return text(what, action)
 }
 
+/** The difference that an actor sees just before these acts. */
+export function noticeText(wording: Wording, acts: readonly Act[]): string {
+  const { notices } = ACT_STRINGS[wording.language]
+  const action = commonAction(acts)
+  const subjects = acts.map(({ subject }) => subject)
+  switch (action.type) {
+    case 'create':
+    case 'delete':
+      return action.count ? notices.count(action.count) : notices.change
+    case 'bind':
+    case 'find-no-node':
+      return notices.noNode(subjectsText(wording, subjects))
+    case 'list-endpoint':
+    case 'unlist-endpoint':
+      return notices.endpoints
+    case 'add-version':
+      return notices.template
+    default:
+      return notices.change
+  }
+}
+
 const twoDigits = (number: number): string => String(number).padStart(2, '0')
 
 /** `1:05`, or with `precise` `0:00.012`. */
