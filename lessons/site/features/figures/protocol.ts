@@ -125,8 +125,8 @@ export interface FramePod {
   readonly volume?: FrameVolume | undefined
   /** Whether it is a ready endpoint of the Service. */
   readonly isEndpoint: boolean
-  /** Whether the Service's requests to it fail. By default, they do if its node is lost. */
-  readonly isFailing?: boolean
+  /** Why the Service's requests to it fail, such as `refused` or `HTTP 500`. */
+  readonly failure?: string | undefined
   readonly isDimmed: boolean
 }
 
@@ -161,6 +161,8 @@ export interface FrameActivity extends Activity {
   readonly origin: Millis
   /** The short names of all Pods so far, by their real ones. A step can mention a Pod that is gone. */
   readonly podNames: Readonly<Record<string, string>>
+  /** By name, for the ReplicaSets of a Deployment that has several. The new one has the Deployment's present template. */
+  readonly replicaSetAges: Readonly<Record<string, 'new' | 'old'>>
 }
 
 export interface FrameNode {

@@ -23,7 +23,7 @@ test.each([
   [{ actors: [{ name: 'kubelet', when: { redy: 1 } }] }, 'show.actors[0].when: there is no "redy"'],
   [{ actors: [{ name: 'scheduler', downIf: { redy: 1 } }] }, 'show.actors[0].downIf: there is no "redy"'],
   [{ actors: ['kubelet'], groups: [{ label: 'Old', pods: 'app=web' }] }, 'a kubelet is drawn on its node'],
-  [{ actors: ['kubelet'], board: false }, '"actors" are drawn on the board'],
+  [{ actors: ['kubelet'], board: false }, 'a kubelet is drawn on the board'],
   [{ records: [['secrets']] }, 'show.records[0][0]'],
   [{ records: [['pods']], board: false }, '"records" are drawn on the board'],
   [{ nodeLabel: 'Your machine' }, 'show.nodeLabel: the cluster has several nodes'],

@@ -17,6 +17,7 @@ import {
   optionName,
   type Setting,
   serviceNameOf,
+  showsActor,
   showsBoard,
   showsTimeline,
 } from './figure.ts'
@@ -192,9 +193,9 @@ function figureProblems(figure: Figure): readonly string[] {
     problems.push('show.groups: the groups replace the nodes. Remove "components", "members", "nodes" and "nodeNotes".')
   if (show.records.length > 0 && !showsBoard(figure))
     problems.push('show: "records" are drawn on the board. Remove them, or show the board.')
-  if (show.actors.length > 0 && !showsBoard(figure) && !show.picture)
-    problems.push('show: "actors" are drawn on the board or with a picture. Remove them, or show one of those.')
-  if (show.groups.length > 0 && show.actors.some(({ name }) => name === 'kubelet'))
+  if (showsActor(figure, 'kubelet') && !showsBoard(figure) && !show.picture)
+    problems.push('show.actors: a kubelet is drawn on the board or with a picture. Remove it, or show one of those.')
+  if (show.groups.length > 0 && showsActor(figure, 'kubelet'))
     problems.push('show.actors: a kubelet is drawn on its node, and the groups replace the nodes. Remove one of them.')
   if (show.nodeLabel !== undefined && (cluster.preset || (cluster.nodes ?? 1) !== 1))
     problems.push('show.nodeLabel: the cluster has several nodes, which need their names. Remove it.')

@@ -316,7 +316,7 @@ const show = z.strictObject({
   /**
    * The board draws the nodes, and on them the Pods of the namespace `default`. A Pod that is not ready is not filled,
    * a red one is failing, and a dashed grey one is terminating. A Service is a hexagon, and storage is a cylinder. The
-   * line from a Service to a Pod is red if the latest request on it failed.
+   * line from a Service to a Pod is red if a request on it would fail, and then says why.
    *
    * A Pod with a generated name gets a short one, such as `web A`, in the order in which the Pods appear. A figure with
    * `picture`, `output`, `events` or `objects` keeps the random suffix, because those parts use it too.
@@ -327,7 +327,10 @@ const show = z.strictObject({
    * drawing must remain.
    */
   timeline: z.boolean().default(true),
-  /** The parts of Kubernetes that the board shows at work, below a clock. Each of their acts is played for a moment. */
+  /**
+   * The parts of Kubernetes that are shown at work, below a clock: on the board, or else above the picture or the
+   * timeline. Each of their acts is played for a moment.
+   */
   actors: shownActors.default([]),
   records: shownRecords.default([]),
   /** Replaces the name of the only node, for a reader who has not met nodes yet. */

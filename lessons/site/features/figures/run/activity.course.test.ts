@@ -98,10 +98,33 @@ test('an EndpointSlice has its ready Pods and their port', () => {
 })
 
 test('a Pod keeps its place during a rollout, and a new one takes a place that has become free', () => {
-  const rows = framesOf('rollout-pace', { press: 'release' }, 'finish').map(
-    ({ places }) => places[nodeAreaId('node-1')]!,
-  )
+  const figure = figureNamed('rollout-pace')
+  const onBoard = { ...figure, show: { ...figure.show, board: true, rows: 2, columns: 5 } }
+  const { frames } = playClaim(onBoard, { says: '', steps: [{ press: 'release' }, 'finish'] })
+  const rows = frames.map(({ places }) => places[nodeAreaId('node-1')]!)
   const placed = new Set(rows.flatMap((row) => row.flatMap((name, index) => (name === null ? [] : `${name} ${index}`))))
   expect(placed.size).toBe(8)
   expect(Math.max(...rows.map(({ length }) => length))).toBeLessThan(8)
+})
+
+test('only the moment of the cause knows the step that follows', () => {
+  const frames = framesOf('replica-sets', { press: 'scale' }, 'finish')
+  const told = frames.flatMap(({ activity }) => (activity!.upcoming ? [activity!] : []))
+  expect(told).toMatchObject([{ steps: [], upcoming: [{ action: { type: 'scale', to: 3 } }] }])
+})
+
+test('an actor stops acting once its Pod has gone', () => {
+  const frames = framesOf('pre-stop', { choose: { pause: '2 seconds' } }, 'finish')
+  const signalled = frames.filter(({ activity }) => activity!.steps.at(-1)?.acts[0]?.action.type === 'sigterm')
+  const states = signalled.map(({ activity, pods }) => `${pods.length} Pods, acting: ${activity!.isActing}`)
+  expect([...new Set(states)]).toEqual(['2 Pods, acting: true', '1 Pods, acting: false'])
+})
+
+test('after a rollback, the earlier ReplicaSet is the new one', () => {
+  const agesAfter = (...steps: Claim['steps']) => framesOf('bad-release', ...steps).at(-1)!.activity!.replicaSetAges
+  expect(agesAfter()).toEqual({})
+  const released = agesAfter({ press: 'release' }, 'finish')
+  const [first, second] = Object.keys(released)
+  expect(released).toEqual({ [first!]: 'old', [second!]: 'new' })
+  expect(agesAfter({ press: 'release' }, 'finish', { press: 'release' })).toEqual({ [first!]: 'new', [second!]: 'old' })
 })

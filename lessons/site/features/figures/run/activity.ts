@@ -4,7 +4,8 @@ import type { Act, Actor, Subject } from '#engine/cluster/acts/act.ts'
 import { heartbeatsDue, waitsOf } from '#engine/cluster/acts/waits.ts'
 import type { History } from '#engine/cluster/history.ts'
 import { type Transition, transitionsSince } from '#engine/cluster/replay-steps.ts'
-import type { World } from '#engine/cluster/world.ts'
+import { storeOf, type World } from '#engine/cluster/world.ts'
+import { getObject } from '#engine/etcd/store.ts'
 import { unique } from '#engine/std/lists.ts'
 import { sortedEntries, sortedKeys } from '#engine/std/sorted.ts'
 import { CAST, castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
@@ -17,6 +18,7 @@ import { arriveAt } from './arrival.ts'
 import { measuresOf } from './measures.ts'
 import { shownPods } from './objects.ts'
 import { withPicture } from './picture.ts'
+import { replicaSetAges } from './records.ts'
 import { sendRequests } from './requests.ts'
 import type { FigureRun } from './state.ts'
 
@@ -57,7 +59,7 @@ export function withSteps(run: FigureRun, history: History, showsCause = false):
   const moments: FigureRun[] = []
   if (showsCause) {
     latest = arriveAt(latest, { ...history, world: steps[0]?.before ?? history.world })
-    moments.push(latest)
+    moments.push({ ...latest, upcoming: steps[0]?.acts })
   }
   for (const { number, acts, after } of steps) {
     const recent = [...latest.steps, { number, acts }].slice(-MAX_STEPS)
@@ -77,6 +79,15 @@ const programsDown = (run: FigureRun): readonly string[] =>
     downIf && unmetConditions(measuresOf(run), downIf).length === 0 ? CAST[name].programs : [],
   )
 
+/** An act stays in view for a while, but not after its Pods have gone, or it would seem to be aimed at nothing. */
+function isActing({ steps, ticksSinceStep, history }: FigureRun): boolean {
+  const step = steps.at(-1)
+  if (!step || ticksSinceStep * TICK_MILLIS >= ACT_MILLIS) return false
+  const isGone = ({ subject: { kind, key } }: Act): boolean =>
+    kind === 'Pod' && !getObject(storeOf(history.world), 'pods', key)
+  return ticksSinceStep === 0 || !step.acts.every(isGone)
+}
+
 export function frameActivity(run: FigureRun): FrameActivity | undefined {
   const { figure, steps, podNames } = run
   if (figure.show.actors.length === 0) return undefined
@@ -85,11 +96,13 @@ export function frameActivity(run: FigureRun): FrameActivity | undefined {
     now: world.now,
     origin: run.lastInputAt,
     steps,
-    isActing: steps.length > 0 && run.ticksSinceStep * TICK_MILLIS < ACT_MILLIS,
+    isActing: isActing(run),
+    upcoming: run.upcoming,
     waits: [...waitsOf(world), ...heartbeatsDue(world)].filter(
       ({ actor, reason, subject }) => showsType(run, actor, reason.type) && showsSubject(run, world, subject),
     ),
     stopped: unique([...sortedKeys(world.faults.down), ...nodesWithoutKubelet(world), ...programsDown(run)]),
     podNames: Object.fromEntries(podNames),
+    replicaSetAges: replicaSetAges(world),
   }
 }

@@ -17,7 +17,7 @@ import { tonesOf } from '../../../ui/cluster/workload-tones.ts'
 import { amountsOf, usageOf } from '../../pictures/node-resources/data.ts'
 import { activePods, workloadOf } from '../../pictures/pod-choice.ts'
 import type { Detail, Frame, Meter } from '../protocol.ts'
-import { listeningPortsOf, probeText, shutdownText } from './kubelet-details.ts'
+import { listeningPortsOf, probeText, shutdownText, unreportedCrashOf } from './kubelet-details.ts'
 import type { FigureRun, ToneKey } from './state.ts'
 
 /** `label:app` → `app` */
@@ -49,7 +49,7 @@ const isOomKilled = ({ status }: Pod): boolean =>
 
 function usedBy(world: World, pod: Pod, resource: Meter['resource']): Meter {
   const limit = requirementOf(pod, 'limits', resource)
-  if (resource === 'memory' && limit > 0 && isOomKilled(pod))
+  if (resource === 'memory' && limit > 0 && (isOomKilled(pod) || unreportedCrashOf(world, pod) === 'OOMKilled'))
     return { resource, amount: limit, limit, kind: 'exceeded' }
   return { resource, amount: usageOf(world, pod)[resource], limit }
 }

@@ -28,6 +28,7 @@ import { framePicture } from './picture.ts'
 import { podNameIn } from './pod-names.ts'
 import { frameRecords } from './records.ts'
 import { frameObjects, frameVolume } from './related-objects.ts'
+import { failureAtEndpoint } from './requests.ts'
 import { type FigureRun, isFinished } from './state.ts'
 
 type PodStates = Pick<FramePod, 'name' | 'node' | 'state' | 'recordedState' | 'status'>
@@ -68,7 +69,7 @@ function framePods(run: FigureRun, output: string): readonly FramePod[] {
     containers: figure.show.containers > 0 ? frameContainers(world, pod) : [],
     volume: figure.show.volume === undefined ? undefined : frameVolume(world, pod, figure.show.volume),
     isEndpoint: endpoints.includes(keyOf(pod)),
-    ...(run.totals.lastFailed.get(pod.metadata.name) && { isFailing: true }),
+    failure: endpoints.includes(keyOf(pod)) ? failureAtEndpoint(run, pod) : undefined,
     isDimmed: figure.show.highlightOutput && !printedWords.includes(pod.metadata.name),
   }))
 }

@@ -3,10 +3,11 @@ import { controllerOf, type KubeObject } from '#engine/api/object.ts'
 import type { DaemonSet, EndpointSlice, Pod, ReplicaSet } from '#engine/api/types.generated.ts'
 import { readyPodsIn } from '#engine/cluster/acts/endpoints.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
+import { revisionOf } from '#engine/controllers/deployment/deployment.ts'
 import { listObjects } from '#engine/etcd/store.ts'
 import { isPodActive, isPodReady } from '#engine/kinds/core/pod/pod-state.ts'
 import type { RecordResource } from '../file/figure.ts'
-import type { FrameRecord } from '../protocol.ts'
+import type { FrameActivity, FrameRecord } from '../protocol.ts'
 import { toneOf, versionOf } from './details.ts'
 import type { FigureRun } from './state.ts'
 
@@ -66,3 +67,15 @@ function recordsOf(run: FigureRun, resource: RecordResource): readonly FrameReco
 
 export const frameRecords = (run: FigureRun): readonly FrameRecord[] =>
   run.figure.show.records.flat().flatMap((resource) => recordsOf(run, resource))
+
+export function replicaSetAges(world: World): FrameActivity['replicaSetAges'] {
+  const replicaSets = objectsIn(world, 'replicasets.apps')
+  const entries = replicaSets.flatMap((replicaSet) => {
+    const owner = controllerOf(replicaSet)?.uid
+    const others = replicaSets.filter((one) => one !== replicaSet && owner && controllerOf(one)?.uid === owner)
+    if (others.length === 0) return []
+    const isOld = others.some((other) => revisionOf(other) > revisionOf(replicaSet))
+    return [[replicaSet.metadata.name, isOld ? 'old' : 'new'] as const]
+  })
+  return Object.fromEntries(entries)
+}

@@ -19,7 +19,16 @@ function framesOf(name: string, inputs: readonly Command[], ticks: number, show:
 test('only the Pod that wrote a file shows its content, and the wires to the others fail', () => {
   const { pods } = framesOf('split-data', [{ type: 'choose', control: 'replicas', option: 1 }], 48).at(-1)!
   expect(pods.map(({ details }) => details)).toEqual([[{ content: 'order 42' }], [{ content: '' }], [{ content: '' }]])
-  expect(pods.map(({ isFailing = false }) => isFailing)).toEqual([false, true, true])
+  expect(pods.map(({ failure }) => failure)).toEqual([undefined, 'HTTP 404', 'HTTP 404'])
+})
+
+test('a wire follows the port of the Service at once, and not the last request on it', () => {
+  const selected: Command = { type: 'choose', control: 'selector', option: 1 }
+  const failures = (inputs: readonly Command[]) =>
+    framesOf('broken-service', inputs, 1)[0]!.pods.map(({ failure }) => failure)
+  expect(failures([])).toEqual([undefined, undefined])
+  expect(failures([selected])).toEqual(['refused', 'refused'])
+  expect(failures([selected, { type: 'choose', control: 'targetPort', option: 1 }])).toEqual([undefined, undefined])
 })
 
 test('the content of a file can decide the colour', () => {

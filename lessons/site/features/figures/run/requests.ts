@@ -2,13 +2,14 @@
  * Sends the requests of a figure's clients through the simulated network. A request is sent in a copy of the cluster, so
  * it causes no load and is not part of the history. For a client with a rate, it is a sample of that client's traffic.
  */
-import type { Pod, Service } from '#engine/api/types.generated.ts'
+import type { EndpointSlice, Pod, Service } from '#engine/api/types.generated.ts'
+import { hasEndpointFor } from '#engine/cluster/acts/endpoints.ts'
 import { failureOf, machinesOf, type Reached, reachedServer } from '#engine/cluster/network.ts'
 import { entryLocation } from '#engine/cluster/traffic/observer/entry.ts'
 import { acceptsConnections } from '#engine/cluster/traffic/observer/failures.ts'
 import { sendSingleRequest } from '#engine/cluster/traffic/observer/single-request.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
-import { getObject } from '#engine/etcd/store.ts'
+import { getObject, objectsByIndex } from '#engine/etcd/store.ts'
 import { type FetchFailure, isFetchFailure } from '#engine/images/program.ts'
 import type { NetworkLocation } from '#engine/node/network/packet.ts'
 import { connect } from '#engine/node/network/trace.ts'
@@ -74,6 +75,20 @@ function connectTo({ figure, history: { world } }: FigureRun, client: Client, ad
   if (client.path === undefined && rate === undefined) return { isServed: true, response: 'connected', target, server }
   const { response } = sendSingleRequest(world, { ...server, connection }, { path, headers: [] })
   return { ...exchangeOf(response, rate === undefined ? undefined : timeout), target, server }
+}
+
+/** Why a request would fail if the Service sent it to this Pod now, such as `refused` or `HTTP 500`. Undefined if it would be served. */
+export function failureAtEndpoint(run: FigureRun, pod: Pod): string | undefined {
+  const client = run.figure.clients.find(({ service }) => service)!
+  const store = storeOf(run.history.world)
+  const key = qualified(client.service!)
+  const service = getObject(store, 'services', key) as Service | undefined
+  const portName = service?.spec?.ports?.find(({ port }) => port === client.port)?.name ?? ''
+  const slices = objectsByIndex(store, 'endpointslices.discovery.k8s.io', 'service', key) as readonly EndpointSlice[]
+  const slice = slices.find((one) => hasEndpointFor(one, pod)) ?? slices[0]
+  const port = slice?.ports?.find(({ name = '' }) => name === portName)?.port ?? client.port
+  const { isServed, response } = connectTo(run, { ...client, port }, pod.status?.podIP ?? '')
+  return isServed ? undefined : response
 }
 
 const COMMAND_TIMEOUT = seconds(1)

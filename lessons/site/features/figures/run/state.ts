@@ -1,4 +1,5 @@
 /** The state of a running figure. Every change to its cluster is in `history`, so a share link can replay it. */
+import type { Act } from '#engine/cluster/acts/act.ts'
 import type { History } from '#engine/cluster/history.ts'
 import type { Reached } from '#engine/cluster/network.ts'
 import type { World } from '#engine/cluster/world.ts'
@@ -30,8 +31,6 @@ export interface Totals {
   readonly served: readonly number[]
   readonly failed: readonly number[]
   readonly servedByPod: ReadonlyMap<string, number>
-  /** Whether the Service's latest request to each Pod failed. */
-  readonly lastFailed: ReadonlyMap<string, boolean>
   readonly downtime: Millis
   /** The time from the input until a request last failed, or fewer Pods than `readyBefore` were last ready. */
   readonly recovery: Millis
@@ -76,6 +75,8 @@ export interface FigureRun {
   readonly places: PodPlaces
   /** The latest steps of the actors since the last input, oldest first. */
   readonly steps: readonly ActStep[]
+  /** Only in the moment just after an input: the acts of the first step that follows. */
+  readonly upcoming?: readonly Act[] | undefined
   /** Zero in the tick of a step. */
   readonly ticksSinceStep: number
   /** The states between the previous run and this one that the reader is shown. */

@@ -13,7 +13,6 @@ export function newTotals(figure: Figure, world: World): Totals {
     served: figure.clients.map(() => 0),
     failed: figure.clients.map(() => 0),
     servedByPod: new Map(),
-    lastFailed: new Map(),
     downtime: 0,
     recovery: 0,
     untilReady: 0,
@@ -36,15 +35,11 @@ export function countTick(
   const failed = requests.filter(isFailure)
   const servedByPod = new Map(totals.servedByPod)
   for (const { target = '' } of served) servedByPod.set(target, (servedByPod.get(target) ?? 0) + 1)
-  const lastFailed = new Map(totals.lastFailed)
-  for (const request of requests)
-    if (figure.clients[request.client]!.service) lastFailed.set(request.target ?? '', isFailure(request))
   const isDegraded = failed.length > 0 || ready < totals.readyBefore
   return {
     served: addByClient(totals.served, served),
     failed: addByClient(totals.failed, failed),
     servedByPod,
-    lastFailed,
     downtime: totals.downtime + (failed.length > 0 ? length : 0),
     recovery: isDegraded ? world.now - lastInputAt : totals.recovery,
     untilReady: ready < pods ? world.now - lastInputAt : totals.untilReady,

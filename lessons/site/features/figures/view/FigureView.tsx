@@ -52,7 +52,7 @@ function StatusBar({ figure, frame, strings, translate, perform, player }: PartP
 }
 
 function Clock(props: PartProps): JSX.Element | null {
-  const { frame, language, player } = props
+  const { figure, frame, language, player } = props
   if (!frame.activity) return null
   const name = String(frame.measures.after)
   return (
@@ -61,6 +61,7 @@ function Clock(props: PartProps): JSX.Element | null {
       activity={frame.activity}
       origin={frame.activity.origin}
       input={name === 'start' ? undefined : inputText(props, { name, choices: frame.choices })}
+      isNewRun={figure.settings.some((setting) => setting.name === name && setting.restart)}
       onPrevious={player.toPreviousAct}
       onNext={player.toNextAct}
     />
@@ -149,7 +150,7 @@ export function FigureView({ figure, language, player, pictureView, element = nu
         <div class="live-scene">
           <Clock {...props} />
           {figure.show.steps.length > 0 && <Steps {...props} />}
-          {showsBoard(figure) && <Board {...props} />}
+          {(showsBoard(figure) || (cast && !figure.show.picture)) && <Board {...props} />}
           {frame.picture && (
             <FigurePicture
               frame={frame}

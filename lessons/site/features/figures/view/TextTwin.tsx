@@ -16,6 +16,7 @@ import {
   noteOn,
   objectStateText,
   podStateText,
+  responseText,
   serviceStateText,
   type ViewProps,
 } from './wording.ts'
@@ -49,6 +50,7 @@ function podLine(props: ViewProps, pod: FramePod): string {
     pod.volume !== undefined &&
       `${strings.volume} ${pod.volume.name} (${listed([pod.volume.content || strings.empty, strings.usedBy(pod.volume.mountedBy.join(', '))])})`,
     pod.isEndpoint && strings.isEndpoint,
+    pod.failure !== undefined && responseText(strings, pod.failure),
     pod.isDimmed && strings.notSelected,
     past.length > 1 && sequenceText(props, past, ({ state }) => strings.pods[state]),
   ])}`

@@ -20,9 +20,9 @@ function nameOf({ frame, strings }: FrameProps, activity: FrameActivity, subject
   if (subject.kind === 'PersistentVolumeClaim') return `PVC ${name}`
   // A provisioner names a volume after the UID of its claim.
   if (subject.kind === 'PersistentVolume' && name.startsWith('pvc-')) return strings.volumeName
+  if (subject.kind === 'ReplicaSet') return strings.replicaSets[activity.replicaSetAges[name] ?? 'only']
   const record = frame.records.find((one) => one.kind === subject.kind && one.name === name)
-  if (!record) return `${subject.kind} ${name}`
-  return record.kind === 'ReplicaSet' ? record.version! : recordName(record)
+  return record ? recordName(record) : `${subject.kind} ${name}`
 }
 
 /** A kubelet acts on what runs, and kube-proxy on the Service's address. All others write records, and point at a Pod or a node only if that has no card. */

@@ -2,12 +2,20 @@
 import { CAST } from '#shared/drawing/acts/cast.ts'
 import type { Area, Box, Drawing, Grid, Link, Rows } from '#shared/drawing/model.ts'
 import { clientId, groupAreaId, nodeAreaId, PENDING_AREA, SERVICE_ID } from '../board-ids.ts'
-import { isDivided, serviceNameOf, showsRecordsOf } from '../file/figure.ts'
+import { isDivided, serviceNameOf, showsBoard, showsRecordsOf } from '../file/figure.ts'
 import type { FrameNode } from '../protocol.ts'
 import { componentBox, detailLines, isClaim, memberBox, objectBox, objectId, podBox, podsIn } from './boxes.ts'
 import { type FigureActor, figureActors } from './figure-actors.ts'
-import { ownerLinks, recordRow } from './record-cards.ts'
-import { clientName, type FrameProps, nodeStateText, noteOn, serviceExists, serviceStateText } from './wording.ts'
+import { hasOutdatedEndpoints, ownerLinks, recordRow } from './record-cards.ts'
+import {
+  clientName,
+  type FrameProps,
+  nodeStateText,
+  noteOn,
+  responseText,
+  serviceExists,
+  serviceStateText,
+} from './wording.ts'
 
 const BOXES_PER_ROW = 4
 const WIDTHS = { plain: 140, withDetails: 190, withSentence: 280 }
@@ -28,7 +36,9 @@ function clientRow(props: FrameProps): readonly Area[] {
       id: clientId(index),
       kind: 'Client',
       name: clientName(props, index),
-      status: show && (show === 'address' ? `→ ${address || props.strings.noAddress}` : response),
+      status:
+        show &&
+        (show === 'address' ? `→ ${address || props.strings.noAddress}` : responseText(props.strings, response)),
       // Behind a Service, single requests fail, and the box would flicker.
       tone: isFailing && (show === 'response' || !service) ? 'bad' : 'normal',
     }
@@ -45,6 +55,7 @@ function serviceRow(props: FrameProps): readonly Box[] {
   const lines = caller < 0 ? [] : [{ text: props.frame.clients[caller]!.address }]
   const box = { id: SERVICE_ID, kind: 'Service', name: `Service ${name}`, status: serviceStateText(props), lines }
   if (!serviceExists(props)) return [{ ...box, tone: 'gone' }]
+  if (hasOutdatedEndpoints(props.frame)) return [{ ...box, tone: 'warning' }]
   return [{ ...box, tone: props.frame.measures.endpoints === 0 ? 'bad' : 'normal' }]
 }
 
@@ -146,26 +157,36 @@ const wire = (from: string, to: string | undefined, isFailing: boolean): Link =>
   type: isFailing ? 'broken' : 'open',
 })
 
-function clientLinks({ figure, frame }: FrameProps): readonly Link[] {
+function clientLinks({ figure, frame, strings }: FrameProps): readonly Link[] {
   const apiServers = frame.components
     .filter(({ component, state }) => component === 'kube-apiserver' && state === 'serving')
     .map(({ name }) => name)
   const drawn = [...frame.pods, ...frame.components, ...frame.members].map(({ name }) => name)
-  return figure.clients.flatMap(({ service }, index) => {
-    if (service) return wire(clientId(index), SERVICE_ID, frame.clients[index]!.address === '')
-    const { target = '', isFailing } = frame.clients[index]!
+  return figure.clients.flatMap(({ service, command, show }, index) => {
+    const { address, target = '', isFailing, response } = frame.clients[index]!
+    if (service) return wire(clientId(index), SERVICE_ID, address === '')
     const targets = apiServers.includes(target) ? apiServers : [drawn.find((name) => name === target)]
-    return targets.map((name) => wire(clientId(index), name, isFailing))
+    // What a command prints is too long for a label.
+    const label = isFailing && !command && show !== 'response' ? responseText(strings, response) : undefined
+    return targets.map((name) => ({ ...wire(clientId(index), name, isFailing), label }))
   })
 }
 
-function linksOf(props: FrameProps): readonly Link[] {
-  const { pods, nodes, components, objects = [] } = props.frame
-  const toEndpoints = pods
+/** More labels would run into each other on a phone. */
+const MAX_LABELLED_ENDPOINTS = 4
+
+function endpointLinks({ frame: { pods }, strings }: FrameProps): readonly Link[] {
+  const hasRoom = pods.length <= MAX_LABELLED_ENDPOINTS
+  return pods
     .filter(({ isEndpoint }) => isEndpoint)
-    .map(({ name, node, isFailing }) =>
-      wire(SERVICE_ID, name, isFailing ?? nodes.some((one) => one.name === node && one.fault)),
-    )
+    .map(({ name, failure }) => ({
+      ...wire(SERVICE_ID, name, failure !== undefined),
+      label: hasRoom && failure !== undefined ? responseText(strings, failure) : undefined,
+    }))
+}
+
+function linksOf(props: FrameProps): readonly Link[] {
+  const { components, objects = [] } = props.frame
   const members = components.filter(({ component }) => component === 'etcd')
   const betweenMembers = members.slice(1).flatMap((right, index) => {
     const left = members[index]!
@@ -177,7 +198,7 @@ function linksOf(props: FrameProps): readonly Link[] {
       usedBy.map((pod): Link => ({ ...wire(pod, objectId(entry, name), false), type: 'mount' })),
     ),
   )
-  return [...clientLinks(props), ...toEndpoints, ...betweenMembers, ...mounts]
+  return [...clientLinks(props), ...endpointLinks(props), ...betweenMembers, ...mounts]
 }
 
 const boxesOf = (actors: readonly FigureActor[]): readonly Box[] => actors.map(({ box }) => box)
@@ -220,6 +241,8 @@ function controlPlaneRows(props: FrameProps, actors: readonly FigureActor[]): Ro
 
 export function figureDrawing(props: FrameProps): Drawing {
   const actors = figureActors(props)
+  // Above a timeline, the actors stand alone.
+  if (!showsBoard(props.figure)) return { rows: [boxesOf(actors)], links: [] }
   const known = controlPlaneRows(
     props,
     actors.filter((actor) => actor.name !== 'kubelet' && !standsAtService(props, actor)),

@@ -56,9 +56,11 @@ function hasDetailLine(figure: Figure, resource: string): boolean {
   return showsRecordsOf(figure, 'replicasets') || figure.show.pods.includes('version')
 }
 
-function detailText({ strings }: FrameProps, { kind, version, port }: FrameRecord): string {
+function detailText({ strings, frame }: FrameProps, { kind, name, version, port }: FrameRecord): string {
   if (version === undefined) return port === undefined ? '' : strings.toPort(port)
-  return kind === 'ReplicaSet' ? version : strings.template(version)
+  if (kind !== 'ReplicaSet') return strings.template(version)
+  const age = frame.activity?.replicaSetAges[name]
+  return age ? strings.ages[age](version) : version
 }
 
 /** `wants 3 · has 3`, and the number of ready Pods unless all are. ReplicaSets share a row, and have no room for that. */
@@ -70,6 +72,11 @@ function countText({ strings }: FrameProps, kind: string, count: NonNullable<Fra
 export const shortNamesOf = ({ pods }: Frame, names: readonly string[] = []): readonly string[] =>
   pods.filter(({ name }) => names.includes(name)).map(({ shortName }) => shortName)
 
+/** The reader has changed something, and the list of the Service's Pods has not followed yet. */
+export const hasOutdatedEndpoints = ({ activity }: Frame): boolean =>
+  activity?.upcoming?.some(({ action }) => action.type === 'list-endpoint' || action.type === 'unlist-endpoint') ??
+  false
+
 function recordCard(props: FrameProps, record: FrameRecord): Box {
   const { figure, frame, strings } = props
   const { resource, kind, name, count, readyPods, tone } = record
@@ -79,7 +86,7 @@ function recordCard(props: FrameProps, record: FrameRecord): Box {
     name: recordName(record),
     fullName: name,
     status: count ? countText(props, kind, count) : strings.lists(shortNamesOf(frame, readyPods)),
-    tone: count && count.found < count.wanted ? 'warning' : 'normal',
+    tone: (count ? count.found < count.wanted : hasOutdatedEndpoints(frame)) ? 'warning' : 'normal',
     lines: hasDetailLine(figure, resource) ? [{ text: detailText(props, record) }] : [],
     colour: tone,
   }

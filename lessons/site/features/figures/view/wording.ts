@@ -1,4 +1,5 @@
 /** Words a frame's values in the reader's language, for both the picture and its text twin. */
+import { getOwn } from '#engine/std/own.ts'
 import type { Language } from '../../../platform/language.ts'
 import { type Counter, type Figure, showsActor, type Text } from '../file/figure.ts'
 import type {
@@ -82,6 +83,10 @@ export function nodeStateText(strings: FigureStrings, { isReady, isCordoned, fau
   if (!isReady) return strings.nodeNotReady
   return isCordoned ? strings.cordoned : strings.nodeReady
 }
+
+/** What a client got: the first line of an answer, or the way in which its connection failed. */
+export const responseText = (strings: FigureStrings, response: string): string =>
+  getOwn(strings.responses, response) ?? response
 
 export const clientName = ({ figure, strings, translate }: FrameProps, index: number): string =>
   translate(figure.clients[index]!.label ?? strings.client)
