@@ -26,7 +26,7 @@ counters:
 show:
   timeline: false
   code: false
-  actors: [kubelet]
+  actors: [{ name: kubelet, acts: [probe, probe-fail, sigterm, restart] }]
   pods: [restarts]
 narration:
   - when: { after: start }

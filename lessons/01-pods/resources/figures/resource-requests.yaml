@@ -13,6 +13,7 @@ settings:
     restart: true
 show:
   actors: [scheduler]
+  pods: ["path:spec.containers[0].resources.requests.cpu"]
   nodes: [cpu]
   pending: true
   columns: 4

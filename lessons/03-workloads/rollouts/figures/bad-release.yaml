@@ -33,10 +33,8 @@ counters:
 show:
   timeline: false
   code: false
-  records: [[replicasets]]
-  actors:
-    - deployment-controller
-    - { name: kubelet, acts: [find-unready, probe] }
+  actors: [{ name: kubelet, acts: [find-unready, probe, mark-ready] }]
+  pods: [version]
   columns: 4
 narration:
   - when: { after: start }
@@ -69,6 +67,7 @@ claims:
       - press: release
       - finish
       - expect: { failed: 0, pods: 4, ready: 3 }
+      - acts: [it is not ready yet]
       - press: release
       - finish
       - expect: { failed: 0, pods: 3, versions: 1 }
@@ -77,6 +76,7 @@ claims:
       - choose: { probe: None }
       - finish
       - expect: { versions: 1, ready: 3, client.failing: 1 }
+      - acts: [has no probe]
       - press: release
       - finish
       - expect: { versions: 1, recovery: "<10" }

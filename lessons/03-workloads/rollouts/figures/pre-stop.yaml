@@ -28,9 +28,8 @@ show:
   timeline: false
   code: false
   actors:
-    - { name: endpointslice-controller, label: { en: Controller, zh-cn: 控制器 } }
     - kube-proxy
-    - { name: kubelet, acts: [start, pre-stop, sigterm] }
+    - { name: kubelet, acts: [pre-stop, sigterm] }
   pods: [version]
   columns: 2
 narration:
@@ -59,13 +58,13 @@ claims:
       - press: release
       - finish
       - expect: { failed: 2..12, fewestReady: 1 }
-      - acts: [tells web A to stop, learns about web A, stops sending to web A]
+      - acts: [tells web A to stop, still sends to web A, stops sending to web A]
   - says: no request failed
     steps:
       - choose: { pause: 2 seconds }
       - finish
       - expect: { failed: 0, versions: 1 }
-      - acts: [takes web A off the list, stops sending to web A, tells web A to stop]
+      - acts: [runs the preStop hook of web A, stops sending to web A, preStop pauses, SIGTERM]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -32,10 +32,9 @@ counters:
   - { measure: fewestReady, label: { en: fewest ready, zh-cn: 就绪最少时 }, badIf: <4 }
 show:
   code: false
-  records: [[replicasets]]
+  board: false
+  lanes: 8
   actors: [deployment-controller]
-  rows: 2
-  columns: 5
   results: true
 narration:
   - when: { after: start }
@@ -56,7 +55,11 @@ narration:
       zh-cn: 旧 Pod 可以提前退出。这为新 Pod 腾出了位置，但承担负载的 Pod 变少了。
 claims:
   - says: the update takes four rounds
-    steps: [press: release, finish, expect: { untilReady: 15..22, mostPods: 5, fewestReady: 4 }]
+    steps:
+      - press: release
+      - finish
+      - expect: { untilReady: 15..22, mostPods: 5, fewestReady: 4 }
+      - acts: ["has 5 ready, needs 4: shrinks the old ReplicaSet to 3", "room for 1 more: grows the new ReplicaSet to 2"]
   - says: needs room for eight Pods
     steps: [choose: { surge: 4 }, finish, expect: { untilReady: "<6", mostPods: 8, fewestReady: 4 }]
   - says: leaves one Pod to serve every customer
