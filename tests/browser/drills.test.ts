@@ -29,6 +29,9 @@ test('a shared drill gives a hint, is solved, and keeps its post-mortem through 
   expect(await prose.textContent()).not.toContain('Services and DNS')
   expect(await prose.textContent()).not.toContain(plain(title))
 
+  await page.locator('.map [data-kind]').first().waitFor({ state: 'attached' })
+  expect(await page.locator('.map-pane :is(.act-clock, .map-actor, .act-list li)').count()).toBe(0)
+
   await page.getByRole('button', { name: 'Hint', exact: true }).click()
   expect(await prose.locator('.hint').textContent()).toBe(plain(hints[0]))
 

@@ -1,6 +1,15 @@
 /** Tests the map's two views, its symptoms and its keys. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { openMenu, openPane, runCommand, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import {
+  openMenu,
+  openPane,
+  runCommand,
+  type Site,
+  seriousViolations,
+  startSite,
+  tabTo,
+  waitForPrompt,
+} from './site.ts'
 
 let site: Site
 
@@ -58,8 +67,12 @@ test('after a command, the actors speak in order, can be stepped, and give way t
   ])
   expect(await page.locator('.map [data-kind=Node]').count()).toBeGreaterThan(0)
 
+  const previous = page.getByRole('button', { name: 'Previous act' })
+  await page.keyboard.press('Alt+2')
+  await page.locator('.map :focus').waitFor()
+  await tabTo(previous)
   for (const number of [5, 4, 3]) {
-    await page.getByRole('button', { name: 'Previous act' }).click()
+    await previous.click()
     await expect.poll(() => acting.locator('b').textContent()).toBe(String(number))
   }
   expect(await page.locator('.map [data-kind=Pod]').textContent()).toContain('Pending')

@@ -123,6 +123,7 @@ test.each([
   ['kubectl get pods | grep web', true],
   ['k -n shop describe pod web; why', true],
   ['kubectl rollout status deployment/web', true],
+  ['kubectl config get-contexts; kubectl auth can-i list pods; kubectl api-resources', true],
   ['kubectl rollout undo deployment/web', false],
   ['kubectl get pods -o name | xargs kubectl delete', false],
   ['sleep 5 && ssh node-1 systemctl stop kubelet', false],

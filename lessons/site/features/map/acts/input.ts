@@ -6,7 +6,7 @@ const READING_PROGRAMS = 'why hint ls cat cd pwd clear sleep curl wget grep head
 
 /** The verb may follow a namespace, as in `kubectl -n shop get pods`. */
 const READING_KUBECTL =
-  /^(kubectl|k) +((-n|--namespace)[ =]*\S+ +)?(get|describe|logs|top|events|explain|diff|wait|rollout +(status|history))\b/
+  /^(kubectl|k) +((-n|--namespace)[ =]*\S+ +)?(get|describe|logs|top|events|explain|diff|wait|version|cluster-info|api-\w+|config|auth +(can-i|whoami)|rollout +(status|history))\b/
 
 /** A line such as `kubectl get pods | grep web`. The learner looks at what an earlier command did, so its steps stay on the map. */
 export const onlyReads = (line: string): boolean =>

@@ -91,9 +91,9 @@ export function nextScenes(session: Session, { topic, known, plays }: SceneReque
     },
   })
 
-  const lag = present.now - (steps[0]?.acts[0]?.at ?? -Infinity)
+  const lag = present.now - (steps[0]?.acts[0]?.at ?? present.now)
   const isWanted = plays === 'everything' || (plays === 'new-input' && !continued)
-  if (!isWanted || settling || lag > MAX_LAG) return [sceneOf(present, steps.length, false)]
+  if (steps.length === 0 || !isWanted || settling || lag > MAX_LAG) return [sceneOf(present, steps.length, false)]
   const isGrowing = steps.some(({ acts }) => present.now - acts.at(-1)!.at <= IMMEDIATE)
   if (isGrowing && speed > 0 && lag < MAX_HOLD) return undefined
   return stepCountsToPlay(steps).map((count) => sceneOf(steps[count - 1]!.after, count, true))

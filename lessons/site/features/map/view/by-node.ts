@@ -174,7 +174,7 @@ export function drawingByNode(unsorted: MapContext, { width, isFlat }: Arrangeme
   const { unreadNodes = [] } = objects
   const nodeNames = [...nodes.map(({ name }) => name), ...unreadNodes]
   const waiting = withPods(context, tray, (pod) => !nodeNames.includes(pod.node))
-  const isPassing = waiting.boxes.length <= MAX_PASSING_PODS && !waiting.lines?.length && !waiting.isDense
+  const isPassing = waiting.boxes.length <= MAX_PASSING_PODS && !waiting.lines?.length
   const passing = isPassing ? waiting.boxes.map((box) => ({ ...box!, at: 1 })) : []
   const machines: readonly Item[] = [
     ...nodes.map((node) => nodeArea(context, node)),
@@ -186,7 +186,7 @@ export function drawingByNode(unsorted: MapContext, { width, isFlat }: Arrangeme
   ]
   const boxesOf = (type: Card['type']): readonly Box[] =>
     cards.filter((card) => card.type === type).map((card) => cardBox(context, card))
-  const isCramped = context.detail === 'tiles' || (context.detail === 'brief' && isFlat)
+  const isCramped = context.detail !== 'full' && isFlat
   const records = [...cards.flatMap((card) => recordItems(context, card, isCramped)), ...boxesOf('route')]
   const entrances = pinned([...clients.map(({ box }) => box), ...boxesOf('service')], width)
   const isNeeded = ({ tone }: Item): boolean => !context.isStrip || tone === 'bad'

@@ -5,10 +5,11 @@
  * stand alone in other namespaces. Next it takes some of the terminal's height and draws Pods as tiles, and in the end
  * it scrolls.
  */
+import { sum } from '#engine/std/lists.ts'
 import { layoutOf } from '../../../../shared/drawing/layout.ts'
 import type { Drawing } from '../../../../shared/drawing/model.ts'
 import type { MapView } from '../MapPane.tsx'
-import { podsOf } from '../model.ts'
+import { podsOf, type Workload } from '../model.ts'
 import { drawingByApplication } from './by-application.ts'
 import { drawingByNode } from './by-node.ts'
 import type { MapContext } from './context.ts'
@@ -37,6 +38,10 @@ const PLANS = SIZES.flatMap((size) => [false, true].map((isFlat) => ({ ...size, 
 const MAX_NAMED_PODS = 60
 const STRIP_HEIGHT = 170
 
+/** Pods that are still to come count too, so that the drawing does not name them first and then turn them into tiles. A Job runs only a few at a time. */
+const expectedPods = (workload: Workload): number =>
+  Math.max(podsOf(workload).length, workload.kind === 'Job' ? 0 : workload.desired)
+
 export interface FittedDrawing {
   readonly drawing: Drawing
   readonly zoom: number
@@ -55,7 +60,7 @@ export function fittedDrawing(whole: MapContext, view: MapView, room: Room, firs
   // The nodes are all that there is to see in an empty cluster.
   const draw = view === 'nodes' || context.cards.length === 0 ? drawingByNode : drawingByApplication
   const tried: FittedDrawing[] = []
-  const isCrowded = context.workloads.flatMap(podsOf).length > MAX_NAMED_PODS
+  const isCrowded = sum(context.workloads.map(expectedPods)) > MAX_NAMED_PODS
   for (const [plan, { detail, zoom, columnWidth, isFlat }] of PLANS.entries()) {
     if (plan < firstPlan || (isCrowded && detail !== 'tiles')) continue
     const width = room.width / zoom

@@ -65,6 +65,8 @@ export function podBox(context: MapContext, pod: MapPod, shared?: readonly Tag[]
   return {
     id,
     kind: 'Pod',
+    // A Pod without a node runs nowhere.
+    isRecord: !pod.node,
     name: shortPodName(pod.name),
     fullName: podDescription(context, pod),
     status: context.detail === 'brief' && status === context.strings.podStates.ready ? undefined : status,

@@ -54,6 +54,10 @@ export function tidied(drawing: Drawing, width: number): Drawing {
   const draft = layoutOf({ ...drawing, links: withoutPodLinks }, width)
   let { links } = drawing
   for (const area of drawing.rows.flat().filter(isArea)) links = withJoinedLinks(draft, links, area)
-  const rows = drawing.rows.map((row) => row.map((item) => aboveReceivers(draft, links, withFittingNames(draft, item))))
+  // Above nodes, a Service would move with every Pod that comes or goes.
+  const stackLinks = drawing.rows.flat().some((item) => isArea(item) && item.kind === 'Node') ? [] : links
+  const rows = drawing.rows.map((row) =>
+    row.map((item) => aboveReceivers(draft, stackLinks, withFittingNames(draft, item))),
+  )
   return { rows, links }
 }
