@@ -28,6 +28,8 @@ export interface PlayerProps extends CursorProps, Pick<CardProps, 'language' | '
   readonly headline?: Headline
   /** Replaces the words for the states of a property. */
   readonly stateNames?: PlayerStrings['states']
+  /** The width in pixels for which the cluster is laid out until a script has measured it. */
+  readonly expectedWidth?: number
   /** Replaces the drawing of the cluster. */
   readonly picture?: (frame: number) => ComponentChildren
 }
@@ -73,7 +75,7 @@ function momentText(run: RecordedRun, index: number, strings: PlayerStrings): Co
 }
 
 export function Player(props: PlayerProps): ComponentChildren {
-  const { run, before, language, origin, isJudging, note, actions, tools, panes = [], picture } = props
+  const { run, before, language, origin, isJudging, note, actions, tools, panes = [], picture, expectedWidth } = props
   const cursor = useCursor(props)
   const { frame, instant, now } = cursor
   const axis = useMemo(() => axisOf(before ? [run, before] : [run]), [run, before])
@@ -114,6 +116,14 @@ export function Player(props: PlayerProps): ComponentChildren {
     },
     picture
       ? picture(frame)
-      : h(RunPicture, { run, frame, now, language, label, onTime: isStatic ? undefined : cursor.toTime }),
+      : h(RunPicture, {
+          run,
+          frame,
+          now,
+          language,
+          label,
+          expectedWidth,
+          onTime: isStatic ? undefined : cursor.toTime,
+        }),
   )
 }

@@ -13,7 +13,9 @@ import { type DrawnInstant, roomIn, speakersAt, withActors } from './drawn-cast.
 import { castOf } from './run-cast.ts'
 import { drawingOf } from './run-drawing.ts'
 
-export interface RunPictureProps extends DrawnInstant, Pick<DrawingProps, 'label' | 'isPaused' | 'onAction'> {
+export interface RunPictureProps
+  extends DrawnInstant,
+    Pick<DrawingProps, 'label' | 'isPaused' | 'onAction' | 'expectedWidth'> {
   /** The reader has stepped to the act at this time. It is undefined until a script has run, and the clock is then left out. */
   readonly onTime: ((time: Millis) => void) | undefined
   /** The reader's faults replace the run with another. The picture keeps room for any actors, so that it does not change its size. */
@@ -30,13 +32,16 @@ const LISTED_STEPS = 4
 
 export function RunPicture(props: RunPictureProps): ComponentChildren {
   const { run, frame, now, language, label, isPaused, onAction, onTime, keepsRoom, adapt } = props
+  const { expectedWidth = USUAL_WIDTH } = props
   const element = useRef<HTMLDivElement>(null)
-  const width = useWidth(element, USUAL_WIDTH)
+  const width = useWidth(element, expectedWidth)
   const cluster = useMemo(() => drawingOf(run, frame, language), [run.frames, frame, language])
   const room = roomIn(cluster, width)
   const cast = useMemo(() => castOf(run, room), [run.frames, room.central, room.hasKubelets])
   const speakers = speakersAt(props, keepsRoom ? { ...cast, hasKubelets: room.hasKubelets } : cast, cluster)
-  const drawing = withActors(adapt?.(cluster) ?? cluster, speakers, keepsRoom ? room.central : 0)
+  // A single actor would push the Service beside it out of the middle.
+  const places = keepsRoom || cast.central.length > 0 ? room.central : 0
+  const drawing = withActors(adapt?.(cluster) ?? cluster, speakers, places)
 
   const { context } = speakers
   const { activity } = context
@@ -62,7 +67,7 @@ export function RunPicture(props: RunPictureProps): ComponentChildren {
         }),
       hasOutdated && el('span.player-outdated', `▨ ${DRAWING_STRINGS[language].outdated}`),
     ),
-    h(ClusterDrawing, { drawing, label, language, isPaused, onAction, expectedWidth: USUAL_WIDTH }),
+    h(ClusterDrawing, { drawing, label, language, isPaused, onAction, expectedWidth }),
     hasActs && h(ActList, { ...speakers, context: { ...context, activity: latest } }),
   )
 }
