@@ -17,7 +17,7 @@ afterAll(() => site.close())
 
 const LESSON = '/before-the-cluster/what-is-kubernetes/'
 const ACTING = '.drawing-message[data-state=acting]'
-const CRASH_ACTS = ['1 sees that web has crashed', '2 restarts web']
+const CRASH_ACTS = ['1 sees that web has crashed', '2 it crashed: restarts web']
 
 const waitForState = (figure: Locator, state: string): Promise<void> =>
   figure.locator(`.live[data-state=${state}]`).waitFor()

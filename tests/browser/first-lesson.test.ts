@@ -41,9 +41,9 @@ test('the first lesson has the map and few controls, and hides an answer until i
 test('a picture in the text folds up while the pane of pictures shows it', async () => {
   const { page, complaints } = await site.open('/workloads/deployments/')
   await waitForPrompt(page)
-  const picture = page.locator('.prose [data-inline-picture=timeline]')
+  const picture = page.locator('.prose [data-inline-picture=reconcile]')
   await picture.scrollIntoViewIfNeeded()
-  await picture.locator('.picture-empty button').waitFor()
+  await picture.locator('.picture-body').waitFor()
   await openPane(page, 'Pictures')
   await picture.locator('.picture-body').waitFor({ state: 'hidden' })
   expect(complaints).toEqual([])
