@@ -1,6 +1,8 @@
 /** Lists what the kubelets are waiting for: the next probe or sync, the end of a back-off, or the end of a grace period. */
 import type { Container } from '../../api/types.generated.ts'
+import { preStopDoesWork, preStopSleepSeconds } from '../../kinds/core/pod/lifecycle.ts'
 import { recordsIn } from '../../node/kubelet/compact-pod.ts'
+import { containerNamed } from '../../node/kubelet/kuberuntime/container-kind.ts'
 import type { PodRecord } from '../../node/kubelet/pod-record.ts'
 import { PROBE_KINDS, periodOf, probeKey, probeOf } from '../../node/kubelet/prober/worker.ts'
 import { MAX_REFRESH_DELAY } from '../../node/kubelet/volumes/refresh-volumes.ts'
@@ -15,12 +17,10 @@ import { failuresOf, failureThresholdOf } from './kubelet-actions.ts'
 
 type PodWait = Pick<Wait, 'reason' | 'since' | 'until'>
 
-/** How long the preStop hook of a container sleeps. Undefined for another kind of hook, whose end cannot be known. */
-function preStopSleepOf({ pod: { spec }, runtime }: PodRecord, id: string): Millis | undefined {
-  const name = runtime.containers.find((container) => container.id === id)?.name
-  const container = [...(spec.initContainers ?? []), ...spec.containers].find((one) => one.name === name)
-  const sleep = container?.lifecycle?.preStop?.sleep
-  return sleep && seconds(Number(sleep.seconds))
+/** How long the preStop hook of a container sleeps. Undefined for a hook that does other work, whose end cannot be known. */
+function preStopSleepOf({ pod, runtime }: PodRecord, id: string): Millis | undefined {
+  const container = containerNamed(pod, runtime.containers.find((one) => one.id === id)?.name ?? '')
+  return container && !preStopDoesWork(container) ? seconds(preStopSleepSeconds(container)) : undefined
 }
 
 export const stoppingWaits = (record: PodRecord): readonly PodWait[] =>
@@ -29,7 +29,7 @@ export const stoppingWaits = (record: PodRecord): readonly PodWait[] =>
     .map(([id, { stage, since, deadline }]) => {
       if (stage !== 'hook') return { reason: { type: 'grace-period' }, since, until: deadline }
       const sleep = preStopSleepOf(record, id)
-      return sleep !== undefined && since + sleep < deadline
+      return sleep && since + sleep < deadline
         ? { reason: { type: 'pre-stop', isSleep: true }, since, until: since + sleep }
         : { reason: { type: 'pre-stop' }, since, until: deadline }
     })

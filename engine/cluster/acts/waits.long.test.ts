@@ -105,11 +105,15 @@ test('the hook and the signal share the grace period, at whose end the container
   expectOnTime(delaysIn(run, 'grace-period', 'sigkill'), 1, AT_ONCE)
 })
 
-test('the wait for a hook that runs a command ends with the grace period', () => {
-  const pod = createPod({ lifecycle: { preStop: { exec: { command: ['sleep', '5'] } } } })
+test.each([
+  [['sleep', '5'], { type: 'pre-stop', isSleep: true }, 5],
+  [['sleep', '60'], { type: 'pre-stop' }, 30],
+  [['sh', '-c', 'sleep 5; nginx -s quit'], { type: 'pre-stop' }, 30],
+])('the wait for the hook %j is %j, for %i s', (command, expected, length) => {
+  const pod = createPod({ lifecycle: { preStop: { exec: { command } } } })
   const { world } = runAfter(clusterWith('one-node', pod), 'kubectl delete pod web', seconds(1))
   const waits = waitsOf(world).map(({ reason, since, until }) => [reason, until - since])
-  expect(waits).toEqual([[{ type: 'pre-stop' }, seconds(30)]])
+  expect(waits).toEqual([[expected, seconds(length)]])
 })
 
 test('kube-proxy learns of a change that follows another only at its next synchronization', () => {
