@@ -52,7 +52,8 @@ export function writersOf(data: AppliedFields, strings: AppliedStrings): readonl
   const manager = changed.flatMap(({ managers }) => managers)[0]
   const message = strings.changes(changed.map(fieldName).join(', '))
   // kubectl names its field managers after its commands, such as `kubectl-patch`.
-  const writer = manager === undefined || manager.startsWith('kubectl') ? strings.writers.other : manager
-  const other = actorBox('other', writer, message, { icon: CAST.user.icon, state: 'acting' })
+  const isPerson = manager === undefined || manager.startsWith('kubectl')
+  const look: ActorLook = { icon: isPerson ? CAST.user.icon : CONTROLLER_ICON, state: 'acting' }
+  const other = actorBox('other', isPerson ? strings.writers.other : manager, message, look)
   return [merger, changed.length > 0 ? other : { ...other, emphasis: 'hidden' }]
 }

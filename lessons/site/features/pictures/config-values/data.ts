@@ -31,6 +31,8 @@ export interface ConfigValue extends Use {
   /** Undefined while the container does not have it. */
   readonly seen: string | undefined
   readonly state: 'current' | 'outdated' | 'absent'
+  /** Whether its container runs. */
+  readonly isRunning: boolean
 }
 
 export interface ConfigValues {
@@ -114,9 +116,10 @@ function valuesOf(world: World, pod: Pod): readonly ConfigValue[] {
     return [...variableUses(container, dataOf), ...fileUses(pod, container, dataOf)].map((use): ConfigValue => {
       const stored = getOwn(dataOf(use) ?? {}, use.key)
       const seen = read(use)
-      if (typeof seen !== 'string') return { ...use, stored, seen: undefined, state: 'absent' }
+      if (typeof seen !== 'string')
+        return { ...use, stored, seen: undefined, state: 'absent', isRunning: program !== undefined }
       const plain = stored !== undefined && use.kind === 'Secret' ? textOfBase64(stored) : stored
-      return { ...use, stored, seen, state: seen === plain ? 'current' : 'outdated' }
+      return { ...use, stored, seen, state: seen === plain ? 'current' : 'outdated', isRunning: true }
     })
   })
 }

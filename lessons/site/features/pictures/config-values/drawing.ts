@@ -28,22 +28,22 @@ const valueId = (index: number): string => `value ${index}`
 function recordCard(source: ConfigValue, values: readonly ConfigValue[], language: Language): Box {
   const own = values.filter((value) => recordId(value) === recordId(source))
   const lines = distinctBy(own, ({ key }) => key).flatMap(({ key, stored }) => [
-    { text: key },
+    { text: source.kind === 'Secret' && stored !== undefined ? STRINGS[language].encoded(key) : key },
     { text: shortened(stored ?? STRINGS[language].notFound), isData: stored !== undefined },
   ])
   const tone = own.some(({ stored }) => stored === undefined) ? 'gone' : 'normal'
   return { id: recordId(source), kind: source.kind, name: recordId(source), tone, lines }
 }
 
-function valueBox({ route, target, seen, state }: ConfigValue, index: number, language: Language): Box {
-  const { places, states, updates } = STRINGS[language]
+function valueBox({ route, target, seen, state, isRunning }: ConfigValue, index: number, language: Language): Box {
+  const { places, states, updates, notRunning } = STRINGS[language]
   const way = route === 'envFrom' ? 'env' : route
   return {
     id: valueId(index),
     kind: 'Note',
     caption: places[way],
     name: shortened(seen ?? '–'),
-    status: states[state],
+    status: isRunning ? states[state] : notRunning,
     tone: TONES[state],
     lines: [{ text: target }, { text: updates[way], wraps: true }],
   }
