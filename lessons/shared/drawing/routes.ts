@@ -199,6 +199,7 @@ function wayFromActor(placement: Placement, actor: Place, to: Place): Way {
   const end = { x: rightOf(to), y: left.y }
   if (end.x <= left.x && !isObstructed(placement, left, end)) return straight(left, end)
   const below = { x: middleOf(to), y: bottomOf(to) }
+  // It first goes down past the boxes in between, or its arch would cut their corners.
   const corner = { x, y: Math.max(actor.y + CIRCLE, below.y) }
   const level = placement.bands[actor.band]!.bottom + ARCH_HEIGHT
   return { points: [{ x, y: actor.y + CIRCLE }, ...curve(corner, below, level)], middle: below }

@@ -14,7 +14,7 @@ export interface ActClockProps {
   readonly origin: Millis
   /** What the reader did at that time, such as the label of a button or a command. */
   readonly input: string | undefined
-  /** The input has replaced the cluster, and has not changed the one that ran before. */
+  /** The input is a setting with which a new cluster has started, and not a change to the one that ran before. */
   readonly isNewRun?: boolean | undefined
   /** Undefined if there is no such act. */
   readonly onPrevious: (() => void) | undefined

@@ -53,13 +53,13 @@ describe('the wording', () => {
     ],
     [
       { type: 'scale', from: 1, to: 2, cause: { type: 'room', found: 3, most: 4 } },
-      'room for 1 more: grows web-a to 2',
+      'had room for 1 more: grows web-a to 2',
       '还能再加 1 个：把 web-a 增到 2',
     ],
     [
       { type: 'scale', from: 3, to: 2, cause: { type: 'spare', ready: 4, least: 3 } },
-      'has 4 ready, needs 3: shrinks web-a to 2',
-      '4 个就绪，只需 3 个：把 web-a 减到 2',
+      'had 4 ready, needs 3: shrinks web-a to 2',
+      '原有 4 个就绪，只需 3 个：把 web-a 减到 2',
     ],
   ])('of %o has its reason, if that is known', (action, english, chinese) => {
     expect([EN, ZH_CN].map((wording) => actText(wording, [act(action)]))).toEqual([english, chinese])
@@ -81,6 +81,10 @@ describe('the wording', () => {
   test('names no node if the Pods go to several', () => {
     const acts = ['a', 'b'].map((name) => act({ type: 'bind', node: `node-${name}` }, name))
     expect([actText(EN, acts), actText(ZH_CN, acts)]).toEqual(['chooses nodes for a and b', '为 a 和 b 选择节点'])
+  })
+
+  test('has no space before a name that begins in Chinese', () => {
+    expect(actText(ZH_CN, [act({ type: 'add-version' }, '新 ReplicaSet')])).toBe('模板变了：创建新 ReplicaSet')
   })
 
   test('has the right plural of a kind', () => {

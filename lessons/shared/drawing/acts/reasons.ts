@@ -18,8 +18,8 @@ const EN: Reasons = {
     if (cause.type === 'recreate') return 'old Pods go first'
     if (cause.type === 'unready') return 'unready Pods go first'
     return cause.type === 'room'
-      ? `room for ${cause.most - cause.found} more`
-      : `has ${cause.ready} ready, needs ${cause.least}`
+      ? `had room for ${cause.most - cause.found} more`
+      : `had ${cause.ready} ready, needs ${cause.least}`
   },
   obstacles: {
     cpu: 'too little CPU left',
@@ -57,7 +57,7 @@ const ZH_CN: typeof EN = {
     if (cause.type === 'unready') return '先停掉未就绪的 Pod'
     return cause.type === 'room'
       ? `还能再加 ${cause.most - cause.found} 个`
-      : `${cause.ready} 个就绪，只需 ${cause.least} 个`
+      : `原有 ${cause.ready} 个就绪，只需 ${cause.least} 个`
   },
   obstacles: {
     cpu: '剩余 CPU 不足',

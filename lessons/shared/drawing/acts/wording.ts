@@ -33,6 +33,9 @@ function commonAction(acts: readonly Act[]): Action {
   return (action.type === 'create' || action.type === 'delete') && owners.length > 1 ? { type: action.type } : action
 }
 
+/** A Chinese message sets a name apart with spaces, which is wrong if the name itself begins in Chinese. */
+const SPACE_BETWEEN_HAN = /(?<=\p{Script=Han}) (?=\p{Script=Han})/gu
+
 /** The acts are those of one actor in one step. */
 export function actText(wording: Wording, acts: readonly Act[]): string {
   const strings = ACT_STRINGS[wording.language]
@@ -42,7 +45,7 @@ export function actText(wording: Wording, acts: readonly Act[]): string {
   if (nodes.length > 1) return strings.bindSeveral(what)
   const action = commonAction(acts)
   const text = strings.acts[action.type] as (what: string, action: Action) => string
-  return text(what, action)
+  return text(what, action).replace(SPACE_BETWEEN_HAN, '')
 }
 
 /** The difference that an actor sees just before these acts. */
