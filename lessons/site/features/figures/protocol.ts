@@ -44,6 +44,13 @@ export interface Meter {
   readonly kind?: 'reserved' | 'exceeded'
 }
 
+/** A program that runs, but does not listen yet. */
+export interface Loading {
+  readonly elapsed: Millis
+  /** The time that it needs, according to its image rule. */
+  readonly startup: Millis
+}
+
 /** What a file holds. Empty if there is no such file. */
 export interface FileContent {
   readonly content: string
@@ -52,7 +59,7 @@ export interface FileContent {
 }
 
 /** A line on a Pod or a node. */
-export type Detail = string | Meter | FileContent
+export type Detail = string | Meter | FileContent | Loading
 
 export type { PodState }
 
@@ -161,8 +168,8 @@ export interface FrameActivity extends Activity {
   readonly origin: Millis
   /** The short names of all Pods so far, by their real ones. A step can mention a Pod that is gone. */
   readonly podNames: Readonly<Record<string, string>>
-  /** By name, for the ReplicaSets of a Deployment that has several. The new one has the Deployment's present template. */
-  readonly replicaSetAges: Readonly<Record<string, 'new' | 'old'>>
+  /** By name. The new one has the highest revision. Empty if they have several owners, because then they need their names. */
+  readonly replicaSetAges: Readonly<Record<string, 'only' | 'new' | 'old'>>
 }
 
 export interface FrameNode {

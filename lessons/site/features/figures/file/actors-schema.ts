@@ -1,4 +1,4 @@
-/** The schema of `show.actors` and `show.records`, with which the board shows who acts, and on what. */
+/** The schema of `show.actors` and `show.records`, with which a figure shows who acts, and on what. */
 import { z } from 'zod'
 import { CAST_NAMES } from '#shared/drawing/acts/cast.ts'
 import { ACTIVITY_TYPES } from '#shared/drawing/acts/strings.ts'

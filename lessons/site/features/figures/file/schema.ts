@@ -230,7 +230,8 @@ const counter = z.strictObject({
  * A detail to write on each Pod:
  * - `version` is the image of its first container without the registry and the owner, such as `nginx:1.27`.
  * - `ip` is its IP address, and `restarts` is its number of restarts.
- * - `ports` are those on which it listens. The card of an EndpointSlice then has the port to which it leads.
+ * - `ports` are those on which it listens. Until then, a meter shows how much of its image's `startup` has passed. The
+ *   card of an EndpointSlice then has the port to which it leads.
  * - `served` counts the requests that it has served, and `open` those that it is still working on.
  * - `probes` is a failing probe of its first container, such as `readiness ✗`, or else one that passes.
  * - `shutdown` is the stage of its termination: `preStop` while that hook runs, and then `SIGTERM` with the seconds
@@ -316,7 +317,8 @@ const show = z.strictObject({
   /**
    * The board draws the nodes, and on them the Pods of the namespace `default`. A Pod that is not ready is not filled,
    * a red one is failing, and a dashed grey one is terminating. A Service is a hexagon, and storage is a cylinder. The
-   * line from a Service to a Pod is red if a request on it would fail, and then says why.
+   * line from a Service to a Pod is red if the requests of all clients on it would fail, and then says why. The
+   * lines follow the endpoints at once, unless the figure shows kube-proxy, which is up to a second behind.
    *
    * A Pod with a generated name gets a short one, such as `web A`, in the order in which the Pods appear. A figure with
    * `picture`, `output`, `events` or `objects` keeps the random suffix, because those parts use it too.

@@ -122,7 +122,7 @@ test('an actor stops acting once its Pod has gone', () => {
 
 test('after a rollback, the earlier ReplicaSet is the new one', () => {
   const agesAfter = (...steps: Claim['steps']) => framesOf('bad-release', ...steps).at(-1)!.activity!.replicaSetAges
-  expect(agesAfter()).toEqual({})
+  expect(Object.values(agesAfter())).toEqual(['only'])
   const released = agesAfter({ press: 'release' }, 'finish')
   const [first, second] = Object.keys(released)
   expect(released).toEqual({ [first!]: 'old', [second!]: 'new' })

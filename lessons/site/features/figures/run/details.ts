@@ -17,7 +17,7 @@ import { tonesOf } from '../../../ui/cluster/workload-tones.ts'
 import { amountsOf, usageOf } from '../../pictures/node-resources/data.ts'
 import { activePods, workloadOf } from '../../pictures/pod-choice.ts'
 import type { Detail, Frame, Meter } from '../protocol.ts'
-import { listeningPortsOf, probeText, shutdownText, unreportedCrashOf } from './kubelet-details.ts'
+import { portsDetail, probeText, shutdownText, unreportedCrashOf } from './kubelet-details.ts'
 import type { FigureRun, ToneKey } from './state.ts'
 
 /** `label:app` → `app` */
@@ -84,7 +84,7 @@ export function podDetail({ history, totals, openRequests }: FigureRun, pod: Pod
     case 'shutdown':
       return shutdownText(history.world, pod)
     case 'ports':
-      return listeningPortsOf(history.world, pod).join(', ')
+      return portsDetail(history.world, pod)
     case 'claim':
       return podView(pod)
         .claims.map((claim) => claim.name)

@@ -11,6 +11,7 @@ import { frameActivity } from './activity.ts'
 import { frameComponents } from './components.ts'
 import { frameContainers } from './containers.ts'
 import { namedTones, nodeDetail, podDetail, toneOf } from './details.ts'
+import { failureAtEndpoint } from './endpoint-failures.ts'
 import { recordOf, unreportedCrashOf } from './kubelet-details.ts'
 import { measuresOf, narrationIndex, shownCommand, speedOf } from './measures.ts'
 import { frameMembers } from './members.ts'
@@ -28,7 +29,6 @@ import { framePicture } from './picture.ts'
 import { podNameIn } from './pod-names.ts'
 import { frameRecords } from './records.ts'
 import { frameObjects, frameVolume } from './related-objects.ts'
-import { failureAtEndpoint } from './requests.ts'
 import { type FigureRun, isFinished } from './state.ts'
 
 type PodStates = Pick<FramePod, 'name' | 'node' | 'state' | 'recordedState' | 'status'>
@@ -53,11 +53,8 @@ function framePods(run: FigureRun, output: string): readonly FramePod[] {
   const { figure } = run
   const { world } = run.history
   // Beside kube-proxy, the lines from the Service are its rules, which follow the endpoints late.
-  const endpoints = readyEndpoints(
-    figure,
-    world,
-    showsActor(figure, 'kube-proxy') ? storeSeenByProxy(world) : storeOf(world),
-  )
+  const store = showsActor(figure, 'kube-proxy') ? storeSeenByProxy(world) : storeOf(world)
+  const endpoints = readyEndpoints(figure, world, store)
   const printedWords = output.split(/[\s/]+/)
   return shownPods(figure, world).map((pod) => ({
     ...podStatesOf(figure, world, pod),
@@ -69,7 +66,7 @@ function framePods(run: FigureRun, output: string): readonly FramePod[] {
     containers: figure.show.containers > 0 ? frameContainers(world, pod) : [],
     volume: figure.show.volume === undefined ? undefined : frameVolume(world, pod, figure.show.volume),
     isEndpoint: endpoints.includes(keyOf(pod)),
-    failure: endpoints.includes(keyOf(pod)) ? failureAtEndpoint(run, pod) : undefined,
+    failure: endpoints.includes(keyOf(pod)) ? failureAtEndpoint(run, store, pod) : undefined,
     isDimmed: figure.show.highlightOutput && !printedWords.includes(pod.metadata.name),
   }))
 }
@@ -86,8 +83,10 @@ const frameNodes = (figure: Figure, world: World): readonly FrameNode[] =>
 export function frameOf(run: FigureRun): Frame {
   const { figure, history, clients, requests, timeline, results, choices, pressed, manifest } = run
   const { command, output } = shownCommand(run)
+  const narration = narrationIndex(run)
   return {
-    moments: run.moments.length > 0 ? run.moments.map(frameOf) : undefined,
+    // The conditions of a narration are written for whole ticks, and could match a passing state by accident.
+    moments: run.moments.length > 0 ? run.moments.map((moment) => ({ ...frameOf(moment), narration })) : undefined,
     followsInput: run.ticksSinceInput === 0,
     activity: frameActivity(run),
     picture: framePicture(run),
@@ -106,7 +105,7 @@ export function frameOf(run: FigureRun): Frame {
     results,
     choices,
     pressed,
-    narration: narrationIndex(run),
+    narration,
     speed: speedOf(run),
     isFinished: isFinished(run),
     replays: run.replays,

@@ -9,6 +9,7 @@ import type { PodRecord } from '#engine/node/kubelet/pod-record.ts'
 import { PROBE_KINDS, probeKey } from '#engine/node/kubelet/prober/worker.ts'
 import { unique } from '#engine/std/lists.ts'
 import { getSorted } from '#engine/std/sorted.ts'
+import type { Loading } from '../protocol.ts'
 
 export function recordOf(world: World, pod: Pod): PodRecord | undefined {
   const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
@@ -48,7 +49,18 @@ export function shutdownText(world: World, pod: Pod): string {
 }
 
 /** The ports on which the processes of a Pod listen. */
-export const listeningPortsOf = (world: World, pod: Pod): readonly number[] =>
+const listeningPortsOf = (world: World, pod: Pod): readonly number[] =>
   unique(
     (recordOf(world, pod)?.processes ?? []).flatMap(({ ports, exitCode }) => (exitCode === undefined ? ports : [])),
   )
+
+/** The ports on which a Pod listens, or else how far its first container has come with its start-up. */
+export function portsDetail(world: World, pod: Pod): string | Loading {
+  const ports = listeningPortsOf(world, pod).join(', ')
+  const { name } = pod.spec.containers[0]!
+  const container = recordOf(world, pod)?.runtime.containers.find((one) => one.name === name)
+  if (ports !== '' || container?.state !== 'running') return ports
+  const startup = container.standIn?.rule?.startup ?? 0
+  const elapsed = world.now - container.startedAt
+  return elapsed < startup ? { elapsed, startup } : ports
+}

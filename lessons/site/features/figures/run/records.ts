@@ -6,6 +6,7 @@ import { storeOf, type World } from '#engine/cluster/world.ts'
 import { revisionOf } from '#engine/controllers/deployment/deployment.ts'
 import { listObjects } from '#engine/etcd/store.ts'
 import { isPodActive, isPodReady } from '#engine/kinds/core/pod/pod-state.ts'
+import { unique } from '#engine/std/lists.ts'
 import type { RecordResource } from '../file/figure.ts'
 import type { FrameActivity, FrameRecord } from '../protocol.ts'
 import { toneOf, versionOf } from './details.ts'
@@ -70,12 +71,11 @@ export const frameRecords = (run: FigureRun): readonly FrameRecord[] =>
 
 export function replicaSetAges(world: World): FrameActivity['replicaSetAges'] {
   const replicaSets = objectsIn(world, 'replicasets.apps')
-  const entries = replicaSets.flatMap((replicaSet) => {
-    const owner = controllerOf(replicaSet)?.uid
-    const others = replicaSets.filter((one) => one !== replicaSet && owner && controllerOf(one)?.uid === owner)
-    if (others.length === 0) return []
-    const isOld = others.some((other) => revisionOf(other) > revisionOf(replicaSet))
-    return [[replicaSet.metadata.name, isOld ? 'old' : 'new'] as const]
-  })
-  return Object.fromEntries(entries)
+  const owners = unique(replicaSets.map((one) => (controllerOf(one) ?? one.metadata).uid))
+  if (owners.length > 1) return {}
+  const ageOf = (replicaSet: KubeObject): 'only' | 'new' | 'old' => {
+    if (replicaSets.length === 1) return 'only'
+    return replicaSets.some((other) => revisionOf(other) > revisionOf(replicaSet)) ? 'old' : 'new'
+  }
+  return Object.fromEntries(replicaSets.map((one) => [one.metadata.name, ageOf(one)]))
 }

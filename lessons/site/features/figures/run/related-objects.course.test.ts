@@ -85,3 +85,44 @@ test('a Pod is in the group whose selector matches it', () => {
     ...Array(3).fill('green 1'),
   ])
 })
+
+test('a program that has yet to listen shows how much of its start-up has passed', () => {
+  const details = framesOf('startup-probe', [{ type: 'choose', control: 'probe', option: 1 }], 60).map(
+    ({ pods }) => pods[0]!.details[0],
+  )
+  const loading = details.filter((detail) => typeof detail === 'object')
+  expect(loading.length).toBeGreaterThan(20)
+  expect(loading.at(-1)).toEqual({ elapsed: expect.closeTo(19_600, -3), startup: 20_000 })
+  expect(details.at(-1)).toBe('80')
+})
+
+test.each([
+  ['the right port', [{ port: 80 }], [{}], undefined],
+  [
+    'UDP on another port',
+    [
+      { name: 'a', port: 80, targetPort: 81, protocol: 'UDP' },
+      { name: 'b', port: 80 },
+    ],
+    [{}],
+    undefined,
+  ],
+  ['a port that the Service lacks', [{ port: 8080, targetPort: 80 }], [{}], 'timeout'],
+  ['a name that no container has', [{ port: 80, targetPort: 'nothing' }], [{}], 'refused'],
+  ['one good client of two', [{ port: 80 }], [{ path: '/nothing' }, { path: '/' }], undefined],
+  ['only a bad client', [{ port: 80 }], [{ path: '/nothing' }], 'HTTP 404'],
+  ['a client that is gone', [{ port: 80 }], [{ from: 'nobody' }], undefined],
+])('the wires of a Service with %s', (_case, ports, clients, expected) => {
+  const { figure } = loadFigure(figureFileNamed('broken-service'))
+  const objects = figure.objects.map((one) =>
+    one.kind === 'Service' ? { ...one, spec: { selector: { app: 'web' }, ports } } : one,
+  )
+  const changed = {
+    ...figure,
+    objects,
+    settings: [],
+    narration: [],
+    clients: clients.map((one) => ({ ...figure.clients[0]!, ...one })),
+  }
+  expect(frameOf(startFigure(changed)).pods.map(({ failure }) => failure)).toEqual([expected, expected])
+})

@@ -2,14 +2,13 @@
  * Sends the requests of a figure's clients through the simulated network. A request is sent in a copy of the cluster, so
  * it causes no load and is not part of the history. For a client with a rate, it is a sample of that client's traffic.
  */
-import type { EndpointSlice, Pod, Service } from '#engine/api/types.generated.ts'
-import { hasEndpointFor } from '#engine/cluster/acts/endpoints.ts'
+import type { Pod, Service } from '#engine/api/types.generated.ts'
 import { failureOf, machinesOf, type Reached, reachedServer } from '#engine/cluster/network.ts'
 import { entryLocation } from '#engine/cluster/traffic/observer/entry.ts'
 import { acceptsConnections } from '#engine/cluster/traffic/observer/failures.ts'
 import { sendSingleRequest } from '#engine/cluster/traffic/observer/single-request.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
-import { getObject, objectsByIndex } from '#engine/etcd/store.ts'
+import { getObject } from '#engine/etcd/store.ts'
 import { type FetchFailure, isFetchFailure } from '#engine/images/program.ts'
 import type { NetworkLocation } from '#engine/node/network/packet.ts'
 import { connect } from '#engine/node/network/trace.ts'
@@ -25,7 +24,7 @@ import type { FigureRun, OpenRequest } from './state.ts'
 import { fillPlaceholders, targetPod } from './steps.ts'
 import { typeCommand } from './terminals.ts'
 
-interface Exchange {
+export interface Exchange {
   readonly isServed: boolean
   readonly response: string
   readonly target?: string | undefined
@@ -43,7 +42,7 @@ function addressFor(figure: Figure, world: World, client: Client, previous = '')
   return service?.spec?.clusterIP ?? ''
 }
 
-function locationOf(world: World, { from }: Client): NetworkLocation | undefined {
+export function locationOf(world: World, { from }: Client): NetworkLocation | undefined {
   if (from === undefined) return entryLocation(world)
   const pod = getObject(storeOf(world), 'pods', qualified(from)) as Pod | undefined
   const node = pod?.spec.nodeName
@@ -61,7 +60,7 @@ function exchangeOf(response: HttpResponse | FetchFailure, timeout = Number.POSI
   return { isServed: true, response: firstLine(response.body), latency: response.after }
 }
 
-function connectTo({ figure, history: { world } }: FigureRun, client: Client, address: string): Exchange {
+export function connectTo({ figure, history: { world } }: FigureRun, client: Client, address: string): Exchange {
   const pods = shownPods(figure, world)
   const podAt = (addresses: readonly string[]): string | undefined =>
     pods.findLast(({ status }) => status?.podIP && addresses.includes(status.podIP))?.metadata.name
@@ -75,20 +74,6 @@ function connectTo({ figure, history: { world } }: FigureRun, client: Client, ad
   if (client.path === undefined && rate === undefined) return { isServed: true, response: 'connected', target, server }
   const { response } = sendSingleRequest(world, { ...server, connection }, { path, headers: [] })
   return { ...exchangeOf(response, rate === undefined ? undefined : timeout), target, server }
-}
-
-/** Why a request would fail if the Service sent it to this Pod now, such as `refused` or `HTTP 500`. Undefined if it would be served. */
-export function failureAtEndpoint(run: FigureRun, pod: Pod): string | undefined {
-  const client = run.figure.clients.find(({ service }) => service)!
-  const store = storeOf(run.history.world)
-  const key = qualified(client.service!)
-  const service = getObject(store, 'services', key) as Service | undefined
-  const portName = service?.spec?.ports?.find(({ port }) => port === client.port)?.name ?? ''
-  const slices = objectsByIndex(store, 'endpointslices.discovery.k8s.io', 'service', key) as readonly EndpointSlice[]
-  const slice = slices.find((one) => hasEndpointFor(one, pod)) ?? slices[0]
-  const port = slice?.ports?.find(({ name = '' }) => name === portName)?.port ?? client.port
-  const { isServed, response } = connectTo(run, { ...client, port }, pod.status?.podIP ?? '')
-  return isServed ? undefined : response
 }
 
 const COMMAND_TIMEOUT = seconds(1)

@@ -46,6 +46,7 @@ export const detailLines = (
     if (name === 'taints') return taintLines(text)
     if (typeof value === 'string') return { text, tone: name === 'disks' ? 'changed' : undefined }
     if ('content' in value) return contentLine(strings, value)
+    if ('startup' in value) return { text, fill: value.elapsed / value.startup }
     const fill = value.limit > 0 ? value.amount / value.limit : 0
     return { text, fill, tone: value.kind === 'exceeded' ? 'bad' : undefined }
   })

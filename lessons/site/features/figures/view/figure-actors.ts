@@ -20,7 +20,8 @@ function nameOf({ frame, strings }: FrameProps, activity: FrameActivity, subject
   if (subject.kind === 'PersistentVolumeClaim') return `PVC ${name}`
   // A provisioner names a volume after the UID of its claim.
   if (subject.kind === 'PersistentVolume' && name.startsWith('pvc-')) return strings.volumeName
-  if (subject.kind === 'ReplicaSet') return strings.replicaSets[activity.replicaSetAges[name] ?? 'only']
+  const age = subject.kind === 'ReplicaSet' ? activity.replicaSetAges[name] : undefined
+  if (age) return strings.replicaSets[age]
   const record = frame.records.find((one) => one.kind === subject.kind && one.name === name)
   return record ? recordName(record) : `${subject.kind} ${name}`
 }

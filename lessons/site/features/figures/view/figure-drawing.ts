@@ -179,8 +179,10 @@ function endpointLinks({ frame: { pods }, strings }: FrameProps): readonly Link[
   const hasRoom = pods.length <= MAX_LABELLED_ENDPOINTS
   return pods
     .filter(({ isEndpoint }) => isEndpoint)
-    .map(({ name, failure }) => ({
+    .map(({ name, state, failure }) => ({
       ...wire(SERVICE_ID, name, failure !== undefined),
+      // The line to a terminating Pod is about to go.
+      tone: state === 'leaving' && failure === undefined ? 'warning' : undefined,
       label: hasRoom && failure !== undefined ? responseText(strings, failure) : undefined,
     }))
 }

@@ -60,7 +60,7 @@ function detailText({ strings, frame }: FrameProps, { kind, name, version, port 
   if (version === undefined) return port === undefined ? '' : strings.toPort(port)
   if (kind !== 'ReplicaSet') return strings.template(version)
   const age = frame.activity?.replicaSetAges[name]
-  return age ? strings.ages[age](version) : version
+  return age && age !== 'only' ? strings.ages[age](version) : version
 }
 
 /** `wants 3 · has 3`, and the number of ready Pods unless all are. ReplicaSets share a row, and have no room for that. */

@@ -48,6 +48,7 @@ export const contentText = (strings: FigureStrings, { content, missing }: FileCo
 export function detailText(strings: FigureStrings, name: string, value: Detail): string {
   if (typeof value === 'string') return strings.details[name]?.(value) ?? value
   if ('content' in value) return contentText(strings, value)
+  if ('startup' in value) return strings.loading(Math.floor(value.elapsed / 1000), Math.ceil(value.startup / 1000))
   return value.kind === 'reserved' ? `${meterText(value)} ${strings.reserved}` : meterText(value)
 }
 
