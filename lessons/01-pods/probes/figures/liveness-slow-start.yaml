@@ -22,7 +22,7 @@ show:
   timeline: false
   code: false
   actors: [{ name: kubelet, acts: [start, probe, probe-fail, probe-pass, sigterm, restart, restart-back-off] }]
-  pods: [restarts]
+  pods: [ports, restarts]
 narration:
   - when: { ready: 1 }
     speed: 10

@@ -22,7 +22,6 @@ readings:
     labels: { kubernetes.io/service-name: web }
     path: endpoints[1].targetRef.name
 show:
-  actors: [{ name: endpointslice-controller, label: { en: Controller, zh-cn: 控制器 } }]
   pods: [label:team, label:env]
   selector: true
   code: false

@@ -59,7 +59,7 @@ claims:
       - press: release
       - finish
       - expect: { untilReady: 15..22, mostPods: 5, fewestReady: 4 }
-      - acts: ["has 5 ready, needs 4: shrinks the old ReplicaSet to 3", "room for 1 more: grows the new ReplicaSet to 2"]
+      - acts: ["had 5 ready, needs 4: shrinks the old ReplicaSet to 3", "had room for 1 more: grows the new ReplicaSet to 2"]
   - says: needs room for eight Pods
     steps: [choose: { surge: 4 }, finish, expect: { untilReady: "<6", mostPods: 8, fewestReady: 4 }]
   - says: leaves one Pod to serve every customer

@@ -25,12 +25,10 @@ buttons:
 counters:
   - { measure: failed, label: { en: failed requests, zh-cn: 个请求失败 }, badIf: ">0" }
 show:
-  timeline: false
+  board: false
+  lanes: 6
   code: false
-  records: [[replicasets]]
   actors: [deployment-controller]
-  pods: [version]
-  columns: 5
 narration:
   - when: { after: start }
     text:

@@ -10,8 +10,8 @@ buttons:
 show:
   only: app=web
   code: false
-  records: [[replicasets]]
-  actors: [replicaset-controller, kubelet]
+  records: [[deployments]]
+  actors: [{ name: replicaset-controller, acts: [create] }, kubelet]
   pods: [version]
   columns: 2
 narration:
