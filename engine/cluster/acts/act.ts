@@ -109,7 +109,13 @@ export type NodeAction =
   /** `reason` is what kubectl shows, such as `ErrImagePull`. */
   | { readonly type: 'fail-to-start'; readonly reason: string }
   /** The container has exited by itself, or the kernel has killed it. `reason` is, for example, `Error` or `OOMKilled`. */
-  | { readonly type: 'notice-exit'; readonly reason: string; readonly isInit?: true }
+  | {
+      readonly type: 'notice-exit'
+      readonly reason: string
+      readonly isInit?: true
+      /** Its name, if the Pod may go on without it: it is a sidecar, or one of several containers. */
+      readonly container?: string
+    }
   /** A readiness probe fails for the first time in a container that has never been ready, so there is nothing to count. */
   | { readonly type: 'find-unready' }
   | { readonly type: 'probe-pass'; readonly probe: ProbeKind }

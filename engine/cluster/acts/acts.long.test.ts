@@ -231,6 +231,15 @@ describe('the kubelet', () => {
     ])
   })
 
+  test('names the container that has finished while another one runs', () => {
+    const containers = [
+      { name: 'web', image: 'nginx:1.27' },
+      { name: 'export', image: 'busybox:1.37', command: ['sleep', '3'] },
+    ]
+    const run = runAfter(EMPTY, createPod({}, { containers, restartPolicy: 'Never' }), seconds(30))
+    expect(actionsIn(run, 'notice-exit')).toEqual([{ type: 'notice-exit', reason: 'Completed', container: 'export' }])
+  })
+
   test('restarts a container for a new image, and not for an exit', () => {
     const run = runAfter(
       clusterWith('one-node', createPod({})),

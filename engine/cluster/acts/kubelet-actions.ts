@@ -41,6 +41,9 @@ const fatalProbeOf = ({ probes }: PodRecord, container: string): FatalProbe | un
 
 const initMarkOf = ({ kind }: ContainerRecord): { readonly isInit?: true } => (kind === 'init' ? { isInit: true } : {})
 
+const isOneOfSeveral = ({ pod }: PodRecord, { kind }: ContainerRecord): boolean =>
+  kind !== 'init' && (kind === 'sidecar' || pod.spec.containers.length > 1)
+
 /** The kubelet stops a container whose image has changed in the spec. */
 const hasOldImage = ({ pod: { spec } }: PodRecord, { name, image }: ContainerRecord): boolean =>
   [...(spec.initContainers ?? []), ...spec.containers].some((one) => one.name === name && one.image !== image)
@@ -63,7 +66,11 @@ function noticedExits(before: PodRecord, after: PodRecord): readonly NodeAction[
   return after.observed.containers
     .filter(({ id, state }) => state === 'exited' && stateIn(before.observed, id) !== 'exited')
     .filter((container) => !fatalProbeOf(after, container.name) && !hasOldImage(after, container))
-    .map((container) => ({ type: 'notice-exit', reason: container.reason, ...initMarkOf(container) }))
+    .map((container) => ({
+      type: 'notice-exit',
+      reason: container.reason,
+      ...(isOneOfSeveral(after, container) ? { container: container.name } : initMarkOf(container)),
+    }))
 }
 
 /** A back-off is a wait, and not another failure. */

@@ -40,6 +40,11 @@ describe('the wording', () => {
       'sees that an init container of web-a has finished',
       '发现 web-a 的 Init 容器已运行完毕',
     ],
+    [
+      { type: 'notice-exit', reason: 'Completed', container: 'export' },
+      'sees that export in web-a has finished',
+      '发现 web-a 中的 export 已运行完毕',
+    ],
     [{ type: 'restart', container: 'web', cause: 'Unknown' }, 'restarts web-a', '重启 web-a'],
     [
       { type: 'find-no-node', obstacle: 'cpu' },

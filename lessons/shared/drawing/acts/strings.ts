@@ -77,8 +77,8 @@ const EN = {
     'fail-to-start': (what, { reason }) =>
       isPullFailure(reason) ? `cannot pull the image of ${what}` : `cannot start ${what}`,
     'find-unready': (what) => `probes ${what}: it is not ready yet`,
-    'notice-exit': (what, { reason, isInit }) =>
-      `sees that ${enContainer(what, isInit)} ${EXITS[reason]?.en ?? 'has crashed'}`,
+    'notice-exit': (what, { reason, isInit, container }) =>
+      `sees that ${container ? `${container} in ${what}` : enContainer(what, isInit)} ${EXITS[reason]?.en ?? 'has crashed'}`,
     'probe-pass': (what, { probe }) => `probes ${what}: ${PROBES[probe].en} passes`,
     'probe-fail': (what, { probe, failures, threshold }) =>
       `probes ${what}: ${PROBES[probe].en} fails, ${failures} of ${threshold}`,
@@ -170,8 +170,8 @@ const ZH_CN: typeof EN = {
     restart: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].stops[cause])}重启 ${what}`,
     'fail-to-start': (what, { reason }) => (isPullFailure(reason) ? `拉取不到 ${what} 的镜像` : `无法启动 ${what}`),
     'find-unready': (what) => `探测 ${what}：尚未就绪`,
-    'notice-exit': (what, { reason, isInit }) =>
-      `发现 ${what} ${isInit ? '的 Init 容器' : ''}${EXITS[reason]?.['zh-cn'] ?? '已崩溃'}`,
+    'notice-exit': (what, { reason, isInit, container }) =>
+      `发现 ${what} ${container ? `中的 ${container} ` : ''}${isInit ? '的 Init 容器' : ''}${EXITS[reason]?.['zh-cn'] ?? '已崩溃'}`,
     'probe-pass': (what, { probe }) => `${what} 通过了${PROBES[probe]['zh-cn']}探测`,
     'probe-fail': (what, { probe, failures, threshold }) =>
       `${what} 的${PROBES[probe]['zh-cn']}探测失败（${failures}/${threshold}）`,
