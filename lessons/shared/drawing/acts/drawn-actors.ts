@@ -88,7 +88,7 @@ function noticeSpeech(context: ActorContext, shown: ShownActor): Speech | undefi
   return { state: 'waiting', text: noticeText(context, acts), subjects: acts.map(({ subject }) => subject) }
 }
 
-/** An actor shows its present act, or else what it has noticed, or else its wait, or else its last act, or else its job. */
+/** An actor shows its present act, or else its wait, or else what it has noticed, or else its last act, or else its job. */
 function speechOf(context: ActorContext, shown: ShownActor): Speech {
   const { language, activity } = context
   const member = CAST[shown.name]
@@ -97,7 +97,7 @@ function speechOf(context: ActorContext, shown: ShownActor): Speech {
 
   const isOwn = ({ actor }: Act): boolean => plays(shown, actor)
   const step = activity.steps.findLast(({ acts }) => acts.some(isOwn))
-  const wait = noticeSpeech(context, shown) ?? waitSpeech(context, shown)
+  const wait = waitSpeech(context, shown) ?? noticeSpeech(context, shown)
   if (!step) return wait ?? { state: 'idle', text: member.texts[language][1], subjects: [] }
 
   const acts = step.acts.filter(isOwn)

@@ -80,13 +80,22 @@ const frameNodes = (figure: Figure, world: World): readonly FrameNode[] =>
     details: figure.show.nodes.map((detail) => nodeDetail(world, node, detail)),
   }))
 
+/**
+ * In the moment of the cause, the cluster is still as it was, so it could match a narration that is meant for the end, such as "all
+ * Pods are ready again". It gets the narration of the state that it leads to.
+ */
+function momentFrames(run: FigureRun): readonly Frame[] | undefined {
+  const [first, ...later] = run.moments.map(frameOf)
+  if (!first) return undefined
+  const narration = run.ticksSinceInput === 0 ? (later[0]?.narration ?? narrationIndex(run)) : first.narration
+  return [{ ...first, narration }, ...later]
+}
+
 export function frameOf(run: FigureRun): Frame {
   const { figure, history, clients, requests, timeline, results, choices, pressed, manifest } = run
   const { command, output } = shownCommand(run)
-  const narration = narrationIndex(run)
   return {
-    // The conditions of a narration are written for whole ticks, and could match a passing state by accident.
-    moments: run.moments.length > 0 ? run.moments.map((moment) => ({ ...frameOf(moment), narration })) : undefined,
+    moments: momentFrames(run),
     followsInput: run.ticksSinceInput === 0,
     activity: frameActivity(run),
     picture: framePicture(run),
@@ -105,7 +114,7 @@ export function frameOf(run: FigureRun): Frame {
     results,
     choices,
     pressed,
-    narration,
+    narration: narrationIndex(run),
     speed: speedOf(run),
     isFinished: isFinished(run),
     replays: run.replays,

@@ -172,19 +172,16 @@ function clientLinks({ figure, frame, strings }: FrameProps): readonly Link[] {
   })
 }
 
-/** More labels would run into each other on a phone. */
-const MAX_LABELLED_ENDPOINTS = 4
-
-function endpointLinks({ frame: { pods }, strings }: FrameProps): readonly Link[] {
-  const hasRoom = pods.length <= MAX_LABELLED_ENDPOINTS
-  return pods
-    .filter(({ isEndpoint }) => isEndpoint)
-    .map(({ name, state, failure }) => ({
-      ...wire(SERVICE_ID, name, failure !== undefined),
-      // The line to a terminating Pod is about to go.
-      tone: state === 'leaving' && failure === undefined ? 'warning' : undefined,
-      label: hasRoom && failure !== undefined ? responseText(strings, failure) : undefined,
-    }))
+/** Only the first line with a failure names it, because equal labels would run into each other. */
+function endpointLinks({ frame, strings }: FrameProps): readonly Link[] {
+  const endpoints = frame.pods.filter(({ isEndpoint }) => isEndpoint)
+  return endpoints.map(({ name, state, failure }, index) => {
+    const link = wire(SERVICE_ID, name, failure !== undefined)
+    // The line to a terminating Pod is about to go.
+    if (failure === undefined) return state === 'leaving' ? { ...link, tone: 'warning' } : link
+    const isFirst = endpoints.findIndex((other) => other.failure === failure) === index
+    return isFirst ? { ...link, label: responseText(strings, failure) } : link
+  })
 }
 
 function linksOf(props: FrameProps): readonly Link[] {
