@@ -10,6 +10,7 @@ import { type ILink, type ITheme, Terminal } from '@xterm/xterm'
 import type { OutputChunk, TerminalName } from '../../session/messages.ts'
 import { onKeylessInput } from './keyless-input.ts'
 import { rejectLargePastes } from './large-paste.ts'
+import { measureRowsLater } from './measure-rows-later.ts'
 import {
   handleInput,
   layOut,
@@ -151,6 +152,7 @@ function fitTo(element: HTMLElement, promptLine: PromptLine): ResizeObserver {
 export function openTerminal(element: HTMLElement, name: TerminalName, host: TerminalHost): TerminalScreen {
   const terminal = newTerminal()
   terminal.open(element)
+  measureRowsLater(terminal)
   terminal.textarea?.setAttribute('aria-label', host.label)
   rejectLargePastes(element, MAX_LINE_LENGTH, host.refuse)
   letFocusOut(terminal)

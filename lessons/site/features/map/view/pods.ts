@@ -60,7 +60,9 @@ function cpuLines(context: MapContext, { milliCpu, cpuShare }: MapPod): readonly
 /** @param shared The tags that are written on its workload. */
 export function podBox(context: MapContext, pod: MapPod, shared?: readonly Tag[], isOld = false): Box {
   const id = podId(pod.key)
-  const status = phrase([podStatus(context, pod), pod.restarts > 0 && `↻${pod.restarts}`, isOld && context.strings.old])
+  // With a further word, a narrow box would have no room for `Terminating`.
+  const age = isOld && pod.health !== 'leaving' && context.strings.old
+  const status = phrase([podStatus(context, pod), pod.restarts > 0 && `↻${pod.restarts}`, age])
   const tags = context.tags[id]?.filter((tag) => !hasTag(shared, tag))
   return {
     id,
