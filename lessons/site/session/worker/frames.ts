@@ -13,11 +13,11 @@ import { editorIn } from '#engine/shell/commands/editors.ts'
 import { isIdle } from '#engine/shell/state.ts'
 import { lazyPart } from '#engine/std/part.ts'
 import { getSorted, lastKey, sortedEntries } from '#engine/std/sorted.ts'
-import { lastInputOf } from '../../features/map/acts/input.ts'
 import { sceneOf } from '../../ui/cluster/scene.ts'
 import type { Frame, TerminalFrame, TerminalName, TerminalSearch } from '../messages.ts'
 import { activityOf } from './activity.ts'
 import { remoteEditorIn } from './home.ts'
+import { lastInputOf } from './last-input.ts'
 import { historyToKeep, lastJump, type Session, terminalIn } from './session.ts'
 
 /** The last output of a terminal that the page has received, and its sequence number. */

@@ -2,16 +2,8 @@
 import type { Wait } from '#engine/cluster/acts/act.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { ActStep } from '#shared/drawing/acts/steps.ts'
+import type { Input } from '../../../session/worker/last-input.ts'
 import type { MapObjects } from '../model.ts'
-
-/** The learner's last action that may have changed the cluster. The clock and the numbers of the steps start at it. */
-export interface Input {
-  /** The number of facts before it, which identifies it. */
-  readonly factCount: number
-  readonly at: Millis
-  /** Undefined for a fault that was caused with a button. */
-  readonly line: string | undefined
-}
 
 export interface MapActivity {
   readonly input: Input | undefined

@@ -10,12 +10,12 @@ import { castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
 import { IMMEDIATE } from '#shared/drawing/acts/group-acts.ts'
 import { type ActStep, type StepInRun, stepsIn } from '#shared/drawing/acts/steps.ts'
 import type { ActivityType } from '#shared/drawing/acts/strings.ts'
+import { lastInputOf } from '../../../session/worker/last-input.ts'
 import type { Session } from '../../../session/worker/session.ts'
 import { isSystemNamespace } from '../../../ui/cluster/system-namespaces.ts'
 import { namespaceIn } from '../model.ts'
 import type { Topic } from '../topics.ts'
 import { mapObjectsOf } from '../worker/objects.ts'
-import { lastInputOf } from './input.ts'
 import type { MapActivity, MapScene } from './model.ts'
 
 /** The list of acts has this many. */

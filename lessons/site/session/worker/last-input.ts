@@ -1,6 +1,15 @@
 /** Finds the action of the learner whose consequences the map shows. */
 import type { History, UserAction } from '#engine/cluster/history.ts'
-import type { Input } from './model.ts'
+import type { Millis } from '#engine/std/time.ts'
+
+/** The learner's last action that may have changed the cluster. The clock and the numbers of the steps start at it. */
+export interface Input {
+  /** The number of facts before it, which identifies it. */
+  readonly factCount: number
+  readonly at: Millis
+  /** Undefined for a fault that was caused with a button. */
+  readonly line: string | undefined
+}
 
 const READING_PROGRAMS = 'why hint ls cat cd pwd clear sleep curl wget grep head tail wc sort jq less trace'.split(' ')
 
