@@ -113,7 +113,7 @@ export type NodeAction =
       readonly type: 'notice-exit'
       readonly reason: string
       readonly isInit?: true
-      /** Its name, if the Pod may go on without it: it is a sidecar, or one of several containers. */
+      /** Its name, if the Pod has other containers, and so may go on without it. */
       readonly container?: string
     }
   /** A readiness probe fails for the first time in a container that has never been ready, so there is nothing to count. */

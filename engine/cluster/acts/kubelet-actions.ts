@@ -42,7 +42,7 @@ const fatalProbeOf = ({ probes }: PodRecord, container: string): FatalProbe | un
 const initMarkOf = ({ kind }: ContainerRecord): { readonly isInit?: true } => (kind === 'init' ? { isInit: true } : {})
 
 const isOneOfSeveral = ({ pod }: PodRecord, { kind }: ContainerRecord): boolean =>
-  kind !== 'init' && (kind === 'sidecar' || pod.spec.containers.length > 1)
+  kind === 'regular' && pod.spec.containers.length > 1
 
 /** The kubelet stops a container whose image has changed in the spec. */
 const hasOldImage = ({ pod: { spec } }: PodRecord, { name, image }: ContainerRecord): boolean =>
