@@ -59,7 +59,7 @@ test('after a command, the actors speak in order, can be stepped, and give way t
   await acting.waitFor({ state: 'detached' })
   const names = await page.locator('.map-actor .drawing-name').allTextContents()
   expect(names).toEqual([
-    'You',
+    'Your command',
     'Deployment controller',
     'ReplicaSet controller',
     'Scheduler',

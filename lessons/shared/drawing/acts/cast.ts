@@ -26,7 +26,7 @@ const MEMBERS = {
   user: {
     icon: ICONS.person,
     programs: ['kubectl'],
-    texts: { en: ['You', 'write records with kubectl'], 'zh-cn': ['你', '用 kubectl 写入记录'] },
+    texts: { en: ['Your command', 'writes records with kubectl'], 'zh-cn': ['你的命令', '用 kubectl 写入记录'] },
   },
   'deployment-controller': {
     icon: ICONS.loop,

@@ -25,7 +25,7 @@ describe('the steps after a command', () => {
   test('name each actor in order, each with the cluster as it was just then', () => {
     const scenes = scenesOf(afterLine(SCALE))
     expect(said(stepActors('en', scenes.at(-1).activity))).toEqual([
-      'You: scales Deployment web from 2 to 3',
+      'Your command: scales Deployment web from 2 to 3',
       expect.stringMatching(/^Deployment controller: wants 3: grows .*ReplicaSet web-\w+ to 3$/),
       expect.stringMatching(/^ReplicaSet controller: had 2, wants 3: creates web…\w{5}$/),
       expect.stringMatching(/^Scheduler: .*node-\d/),
@@ -57,11 +57,13 @@ describe('the steps after a command', () => {
 
   test('tell a drain as a cordon and evictions', () => {
     expect(said(stepActors('en', presentOf(afterLine('kubectl drain node-1')))).slice(0, 2)).toEqual([
-      'You: cordons node-1: it gets no new Pods',
-      expect.stringMatching(/^You: evicts/),
+      'Your command: cordons node-1: it gets no new Pods',
+      expect.stringMatching(/^Your command: evicts/),
     ])
     const uncordoned = afterLine('kubectl uncordon node-1', 500, afterLine('kubectl cordon node-1'))
-    expect(said(stepActors('en', presentOf(uncordoned)))).toEqual(['You: uncordons node-1: it can get new Pods'])
+    expect(said(stepActors('en', presentOf(uncordoned)))).toEqual([
+      'Your command: uncordons node-1: it can get new Pods',
+    ])
   })
 
   test('are held back while they may still grow, unless the cluster is paused', () => {
@@ -76,7 +78,7 @@ describe('the steps after a command', () => {
 
   test('leave out the controllers that no drawing introduces', () => {
     const activity = presentOf(afterLine('kubectl create namespace shop'))
-    expect(said(stepActors('en', activity))).toEqual(['You: creates Namespace shop'])
+    expect(said(stepActors('en', activity))).toEqual(['Your command: creates Namespace shop'])
   })
 
   test('stay after a command that only reads, which ends their playback, and start again after another', () => {
