@@ -56,17 +56,22 @@ export type EvictionCause = 'taint' | 'untolerated' | 'preemption' | 'node-gone'
 /** What has changed about a Pod that joins the ready endpoints of a Service, or leaves them. */
 export type EndpointCause = 'readiness' | 'selector' | 'deletion'
 
+/** Why a controller that does not only count creates or deletes an object. */
+export type Duty = 'completions' | 'schedule' | 'ordinal' | 'claim-template' | 'bare-node' | 'namespace' | 'owner'
+
 /** A probe whose failure makes the kubelet replace the container. */
 export type FatalProbe = Exclude<ProbeKind, 'readiness'>
 
 /** What an actor writes to the API server. */
 export type Write =
-  | { readonly type: 'create'; readonly count?: PodCount | undefined }
+  | { readonly type: 'create'; readonly count?: PodCount | undefined; readonly duty?: Duty | undefined }
   /** The Deployment controller creates a ReplicaSet, because none has the Deployment's template. */
   | { readonly type: 'add-version' }
   /** A ReplicaSet reports that the API server has refused its new Pod. */
   | { readonly type: 'fail-to-create' }
-  | { readonly type: 'delete'; readonly count?: PodCount | undefined }
+  | { readonly type: 'delete'; readonly count?: PodCount | undefined; readonly duty?: Duty | undefined }
+  /** Gives a Job the condition `Complete` or `Failed`. */
+  | { readonly type: 'finish-job'; readonly hasFailed: boolean }
   /** A deletion because of a taint, a drain or a preemption. */
   | { readonly type: 'evict'; readonly cause?: EvictionCause | undefined }
   /** The cloud controller manager deletes a Node, because the provider no longer has its instance. */
@@ -159,6 +164,8 @@ export type WaitReason =
   | { readonly type: 'mount-retry' | 'config-retry' }
   /** For the end of an autoscaler's stabilization window, after which it scales down. */
   | { readonly type: 'stabilization' }
+  /** For the next time in a CronJob's schedule. */
+  | { readonly type: 'schedule' }
   /** For kube-proxy's next synchronization, in which it learns of changed endpoints. `isLeaving` is set for a Pod that is no longer listed. */
   | { readonly type: 'proxy-sync'; readonly isLeaving?: true }
 

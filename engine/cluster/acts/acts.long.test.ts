@@ -288,3 +288,27 @@ test('a silent node is marked, and then its Pods are evicted', () => {
     { type: 'evict', cause: 'taint' },
   ])
 })
+
+describe('controllers that do not only count', () => {
+  const dutiesIn = (run: SmallRun) =>
+    run.acts.flatMap(({ action, subject }) => ('duty' in action && action.duty ? `${action.duty} ${subject.kind}` : []))
+
+  test.each([
+    ['true', false],
+    ['false', true],
+  ])('a Job that runs %s gets Pods until it has finished', (command, hasFailed) => {
+    const run = runAfter(EMPTY, `kubectl create job once --image=busybox:1.37 -- ${command}`, minutes(20))
+    expect(new Set(dutiesIn(run))).toEqual(new Set(['completions Pod']))
+    expect(actionsIn(run, 'finish-job')).toEqual([{ type: 'finish-job', hasFailed }])
+  })
+
+  test('the objects of a deleted owner or namespace are deleted for that reason', () => {
+    expect(dutiesIn(runAfter(WEB, 'kubectl delete deployment web', seconds(10)))).toEqual([
+      'owner ReplicaSet',
+      'owner Pod',
+      'owner Pod',
+    ])
+    const shop = clusterWith('one-node', 'kubectl create namespace shop', 'kubectl -n shop run web --image=nginx:1.27')
+    expect(dutiesIn(runAfter(shop, 'kubectl delete namespace shop', seconds(30)))).toContain('namespace Pod')
+  })
+})

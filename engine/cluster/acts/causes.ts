@@ -22,7 +22,7 @@ import { getObject, listObjects, type Store } from '../../etcd/store.ts'
 import type { Node } from '../../kinds/core/node/node.ts'
 import { conditionOf, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { getOwn } from '../../std/own.ts'
-import type { EndpointCause, EvictionCause, Obstacle, ScaleCause } from './act.ts'
+import type { Actor, Duty, EndpointCause, EvictionCause, Obstacle, ScaleCause } from './act.ts'
 import { hasEndpointFor } from './endpoints.ts'
 
 /** The words of the scheduler's filters. The first that occurs is the obstacle. */
@@ -76,6 +76,20 @@ export function unlistingCauseOf(store: Store, slice: KubeObject, pod: Pod | und
   if (!matchesSelector({ matchLabels: service.spec?.selector ?? {} }, pod.metadata.labels)) return 'selector'
   return hasEndpointFor(slice, pod) && !isPodReady(pod) ? 'readiness' : undefined
 }
+
+/** Each of these controllers has only one reason for such a write. `*` stands for any kind. */
+const DUTIES: Readonly<Record<string, Duty>> = {
+  'job-controller create Pod': 'completions',
+  'cronjob-controller create Job': 'schedule',
+  'statefulset-controller create Pod': 'ordinal',
+  'statefulset-controller create PersistentVolumeClaim': 'claim-template',
+  'daemon-set-controller create Pod': 'bare-node',
+  'namespace-controller delete *': 'namespace',
+  'generic-garbage-collector delete *': 'owner',
+}
+
+export const dutyOf = ({ name }: Actor, verb: 'create' | 'delete', { kind }: KubeObject): Duty | undefined =>
+  getOwn(DUTIES, `${name} ${verb} ${kind}`) ?? getOwn(DUTIES, `${name} ${verb} *`)
 
 /** Why the Deployment controller scales a ReplicaSet to the size `to`. The ReplicaSet and the store are those before that write. */
 export function scaleCauseOf(store: Store, replicaSet: ReplicaSet, to: number): ScaleCause | undefined {

@@ -142,3 +142,15 @@ test("a heartbeat is due when the node's Lease is next renewed", () => {
     due!.until,
   ])
 })
+
+test('a CronJob gets its Job when its time has come, unless it is suspended', () => {
+  const create = `kubectl create cronjob tick --image=busybox:1.37 --schedule='*/2 * * * *' -- true`
+  const { world } = runAfter(EMPTY, create, seconds(1))
+  const [wait] = waitsOf(world)
+  expect(wait).toMatchObject({ reason: { type: 'schedule' }, subject: { key: 'default/tick' } })
+  const creation = runAfter(world, 'true', minutes(2)).acts.find(({ subject }) => subject.kind === 'Job')!
+  expect(creation.action).toEqual({ type: 'create', duty: 'schedule' })
+  expectOnTime([creation.at - wait!.until], 1, 200)
+  const suspended = runAfter(world, `kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'`, seconds(1))
+  expect(waitsOf(suspended.world)).toEqual([])
+})

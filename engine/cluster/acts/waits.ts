@@ -1,6 +1,7 @@
 /** Lists what the parts of Kubernetes are waiting for. Each wait is read from the state on which its actor will act. */
 import { isDeleting, keyFor } from '../../api/object.ts'
-import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
+import type { CronJob, HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
+import { nextTime } from '../../controllers/cronjob/next-time.ts'
 import { NODE_MONITOR_GRACE_PERIOD, type ObservedNode } from '../../controllers/nodelifecycle/controller.ts'
 import type { ScalingHistory } from '../../controllers/podautoscaler/behavior.ts'
 import { scaleDownWindowOf } from '../../controllers/podautoscaler/stabilization-window.ts'
@@ -73,6 +74,18 @@ function stabilizationWaits(world: World): readonly Wait[] {
   })
 }
 
+function scheduleWaits(world: World): readonly Wait[] {
+  return (listObjects(storeOf(world), 'cronjobs.batch') as readonly CronJob[]).flatMap((cronJob) => {
+    const { metadata, spec, status } = cronJob
+    const until =
+      spec && !spec.suspend && !isDeleting(cronJob) ? nextTime(spec.schedule, spec.timeZone, world.now) : undefined
+    if (until === undefined) return []
+    const since = instantOf(status?.lastScheduleTime ?? metadata.creationTimestamp ?? '') ?? world.now
+    const actor = controllerNamed('cronjob-controller')
+    return { actor, reason: { type: 'schedule' }, subject: subjectOf(cronJob), since, until }
+  })
+}
+
 function proxyWaits(world: World): readonly Wait[] {
   const until = sharedInformerOf(world, 'kube-proxies').nextSyncAt ?? 0
   const { added, removed } = ruleChangesBetween(storeSeenByProxy(world), storeOf(world))
@@ -117,6 +130,7 @@ export const waitsOf = (world: World): readonly Wait[] =>
     ...heartbeatWaits(world),
     ...tolerationWaits(world),
     ...stabilizationWaits(world),
+    ...scheduleWaits(world),
     ...proxyWaits(world),
     ...kubeletWaits(world),
     ...schedulerWaits(world),

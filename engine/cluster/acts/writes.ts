@@ -1,7 +1,8 @@
 /** Says what a write to the API server means. Routine writes, such as Events, Leases and most statuses, mean nothing. */
 import { controllerOf, isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
-import type { PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
+import type { Job, PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { SELECTED_NODE_ANNOTATION } from '../../api/well-known-names.ts'
+import { isFinishedJob, isTrue } from '../../controllers/job/job.ts'
 import type { ReplicaSet as StoredReplicaSet } from '../../controllers/replicaset/replicaset.ts'
 import { getObject, type LoggedChange, listObjects, type Store } from '../../etcd/store.ts'
 import { isNodeReady, type Node, readyConditionOf } from '../../kinds/core/node/node.ts'
@@ -9,7 +10,7 @@ import { conditionOf, isPodActive, isPodReady } from '../../kinds/core/pod/pod-s
 import { PROBE_KINDS, probeOf } from '../../node/kubelet/prober/worker.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { type Act, type Actor, type PodCount, subjectOf, type Write } from './act.ts'
-import { evictionCauseOf, isUnschedulable, obstacleOf, scaleCauseOf, unlistingCauseOf } from './causes.ts'
+import { dutyOf, evictionCauseOf, isUnschedulable, obstacleOf, scaleCauseOf, unlistingCauseOf } from './causes.ts'
 import { endpointChanges, hasEndpointFor } from './endpoints.ts'
 
 type WriteAct = Pick<Act, 'action' | 'subject'>
@@ -99,6 +100,11 @@ function replicaSetWrite(before: ReplicaSet, after: ReplicaSet, actor: Actor, st
   return { ...write, cause: scaleCauseOf(store, before as StoredReplicaSet, write.to) }
 }
 
+const jobWrite = (before: Job, after: Job): Write | undefined =>
+  !isFinishedJob(before) && isFinishedJob(after)
+    ? { type: 'finish-job', hasFailed: isTrue(after.status, 'Failed') }
+    : undefined
+
 function writeOfKind(before: KubeObject, after: KubeObject, actor: Actor, store: Store): Write | undefined {
   switch (after.kind) {
     case 'Pod':
@@ -107,6 +113,8 @@ function writeOfKind(before: KubeObject, after: KubeObject, actor: Actor, store:
       return nodeWrite(before as Node, after as Node)
     case 'PersistentVolumeClaim':
       return claimWrite(before as PersistentVolumeClaim, after as PersistentVolumeClaim)
+    case 'Job':
+      return jobWrite(before as Job, after as Job)
     case 'ReplicaSet':
       return replicaSetWrite(before as ReplicaSet, after as ReplicaSet, actor, store)
     default:
@@ -120,7 +128,7 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
   const countFor = (object: KubeObject): PodCount | undefined =>
     actor.name === 'replicaset-controller' ? podCountFor(store, object) : undefined
   if (!before && actor.name === 'deployment-controller') return { type: 'add-version' }
-  if (!before) return { type: 'create', count: countFor(after!) }
+  if (!before) return { type: 'create', count: countFor(after!), duty: dutyOf(actor, 'create', after!) }
   if (!after && before.kind === 'Node' && actor.name === 'cloud-controller-manager') return { type: 'delete-node' }
   const reclaim = reclaimWrite(before, after, actor)
   if (reclaim) return reclaim
@@ -128,7 +136,7 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
   if (!after || (isDeleting(after) && !isDeleting(before)))
     return isDisruptionTarget(before)
       ? { type: 'evict', cause: evictionCauseOf(store, before as Pod) }
-      : { type: 'delete', count: countFor(before) }
+      : { type: 'delete', count: countFor(before), duty: dutyOf(actor, 'delete', before) }
   const known = writeOfKind(before, after, actor, store) ?? ownerWrite(before, after)
   if (known) return known
   // An eviction sets this condition just before it deletes the Pod, and the deletion is the act.

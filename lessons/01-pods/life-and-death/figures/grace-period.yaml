@@ -55,7 +55,7 @@ claims:
       - finish
       - expect: { failed: ">0" }
   - says: the kubelet did not wait any longer
-    steps: [press: remove, until: { terminating: 0 }, expect: { failed: 0, elapsed: 5..9 }, acts: [SIGTERM, kills it in 25 s]]
+    steps: [press: remove, until: { terminating: 0 }, expect: { failed: 0, elapsed: 5..9 }, acts: [SIGTERM, SIGKILL in 25 s]]
 ---
 apiVersion: apps/v1
 kind: Deployment

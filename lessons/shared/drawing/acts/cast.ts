@@ -122,6 +122,14 @@ const MEMBERS = {
     resources: ['persistentvolumes'],
     texts: { en: ['Provisioner', 'makes and deletes disks'], 'zh-cn': ['制备器', '创建和删除磁盘'] },
   },
+  'namespace-controller': {
+    icon: ICONS.loop,
+    programs: ['namespace-controller'],
+    texts: {
+      en: ['Namespace controller', 'empties deleted namespaces'],
+      'zh-cn': ['命名空间控制器', '清空被删除的命名空间'],
+    },
+  },
   'garbage-collector': {
     icon: ICONS.loop,
     programs: ['generic-garbage-collector'],

@@ -1,8 +1,9 @@
 /** The reasons that actors give for their acts, in English and Chinese. A message starts with its reason, as in "had 3, wants 4: creates web D". */
-import type { EndpointCause, EvictionCause, Obstacle, PodCount, ScaleCause } from '#engine/cluster/acts/act.ts'
+import type { Duty, EndpointCause, EvictionCause, Obstacle, PodCount, ScaleCause } from '#engine/cluster/acts/act.ts'
 
 interface Reasons {
   readonly count: (count: PodCount) => string
+  readonly duties: Readonly<Record<Duty, string>>
   readonly scale: (cause: ScaleCause) => string
   readonly obstacles: Readonly<Record<Obstacle, string>>
   readonly evictions: Readonly<Record<EvictionCause, string>>
@@ -13,6 +14,15 @@ interface Reasons {
 
 const EN: Reasons = {
   count: ({ found, wanted }) => `had ${found}, wants ${wanted}`,
+  duties: {
+    completions: 'the Job is not done',
+    schedule: 'it is time',
+    ordinal: 'a number has no Pod',
+    'claim-template': 'each Pod gets a claim',
+    'bare-node': 'each node needs one',
+    namespace: 'namespace was deleted',
+    owner: 'owner was deleted',
+  },
   scale(cause) {
     if (cause.type === 'replicas') return `wants ${cause.replicas}`
     if (cause.type === 'recreate') return 'old Pods go first'
@@ -41,7 +51,7 @@ const EN: Reasons = {
   stops: {
     liveness: 'liveness failed',
     startup: 'startup probe failed',
-    deletion: 'Pod was deleted',
+    deletion: 'marked for deletion',
     image: 'new image',
     Error: 'it crashed',
     OOMKilled: 'it ran out of memory',
@@ -51,6 +61,15 @@ const EN: Reasons = {
 
 const ZH_CN: typeof EN = {
   count: ({ found, wanted }) => `原有 ${found} 个，应有 ${wanted} 个`,
+  duties: {
+    completions: 'Job 尚未完成',
+    schedule: '时间已到',
+    ordinal: '有序号缺少 Pod',
+    'claim-template': '每个 Pod 各有一个 PVC',
+    'bare-node': '每个节点都需要一个',
+    namespace: '命名空间已被删除',
+    owner: '属主已被删除',
+  },
   scale(cause) {
     if (cause.type === 'replicas') return `应有 ${cause.replicas} 个`
     if (cause.type === 'recreate') return '先停掉旧 Pod'

@@ -20,6 +20,11 @@ type WaitTexts = {
 const enReason = (reason: string | undefined): string => (reason ? `${reason}: ` : '')
 const zhReason = (reason: string | undefined): string => (reason ? `${reason}：` : '')
 
+const motiveOf = (
+  language: DrawingLanguage,
+  { count, duty }: Narrowed<Action, 'create' | 'delete'>,
+): string | undefined => (count ? REASONS[language].count(count) : duty && REASONS[language].duties[duty])
+
 const enContainer = (pod: string, isInit = false): string => (isInit ? `an init container of ${pod}` : pod)
 
 const isPullFailure = (reason: string): boolean => reason === 'ErrImagePull'
@@ -38,9 +43,11 @@ const PROBES = {
 
 const EN = {
   acts: {
-    create: (what, { count }) => `${enReason(count && REASONS.en.count(count))}creates ${what}`,
-    delete: (what, { count }) => `${enReason(count && REASONS.en.count(count))}deletes ${what}`,
+    create: (what, action) => `${enReason(motiveOf('en', action))}creates ${what}`,
+    delete: (what, action) => `${enReason(motiveOf('en', action))}deletes ${what}`,
     'add-version': (what) => `new template: creates ${what}`,
+    'finish-job': (what, { hasFailed }) =>
+      hasFailed ? `gives up: marks ${what} as failed` : `enough Pods succeeded: completes ${what}`,
     'fail-to-create': () => 'asks for a Pod, but the API server refuses it',
     evict: (what, { cause }) => `${enReason(cause && REASONS.en.evictions[cause])}evicts (deletes) ${what}`,
     'delete-node': (what) => `the instance is gone: deletes ${what}`,
@@ -102,10 +109,11 @@ const EN = {
     'pull-back-off': (what, left) => `backs off, pulls again for ${what} in ${left}`,
     'pre-stop': (what, left, { isSleep }) =>
       isSleep ? `preStop pauses: tells ${what} to stop in ${left}` : `waits for preStop of ${what}, ${left} at most`,
-    'grace-period': (what, left) => `waits for ${what} to stop, kills it in ${left}`,
+    'grace-period': (what, left) => `waits for ${what} to stop, SIGKILL in ${left}`,
     'volume-sync': (what, left) => `rewrites the volume of ${what} at its next sync, in ${left}`,
     'mount-retry': (what, left) => `cannot mount a volume of ${what}, retries in ${left}`,
     'config-retry': (what, left) => `cannot set the variables of ${what}, retries in ${left}`,
+    schedule: (what, left) => `next run of ${what} is due in ${left}`,
     stabilization: (_what, left) => `wants fewer Pods, but waits for ${left}`,
     'proxy-sync': (what, left, { isLeaving }) =>
       `${isLeaving ? 'still sends to' : 'does not yet send to'} ${what}, catches up in ${left}`,
@@ -133,9 +141,11 @@ const EN = {
 
 const ZH_CN: typeof EN = {
   acts: {
-    create: (what, { count }) => `${zhReason(count && REASONS['zh-cn'].count(count))}创建 ${what}`,
-    delete: (what, { count }) => `${zhReason(count && REASONS['zh-cn'].count(count))}删除 ${what}`,
+    create: (what, action) => `${zhReason(motiveOf('zh-cn', action))}创建 ${what}`,
+    delete: (what, action) => `${zhReason(motiveOf('zh-cn', action))}删除 ${what}`,
     'add-version': (what) => `模板变了：创建 ${what}`,
+    'finish-job': (what, { hasFailed }) =>
+      hasFailed ? `不再重试：把 ${what} 标记为失败` : `成功数已达标：把 ${what} 标记为完成`,
     'fail-to-create': () => '请求创建 Pod，却被 API 服务器拒绝',
     evict: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].evictions[cause])}驱逐（删除）${what}`,
     'delete-node': (what) => `实例已不存在：删除 ${what}`,
@@ -200,6 +210,7 @@ const ZH_CN: typeof EN = {
     'volume-sync': (what, left) => `${left}后同步 ${what}，届时重写它的卷`,
     'mount-retry': (what, left) => `无法挂载 ${what} 的卷，${left}后重试`,
     'config-retry': (what, left) => `无法设置 ${what} 的环境变量，${left}后重试`,
+    schedule: (what, left) => `${left}后是 ${what} 的下一个调度时间`,
     stabilization: (_what, left) => `想减少 Pod，但还要等 ${left}`,
     'proxy-sync': (what, left, { isLeaving }) => `${isLeaving ? '仍在' : '尚未'}向 ${what} 转发请求，${left}后更新`,
   },

@@ -30,7 +30,8 @@ const GENERATED_SUFFIX = /-\w+$/
 function commonAction(acts: readonly Act[]): Action {
   const { action } = acts[0]!
   const owners = unique(acts.map(({ subject }) => subject.key.replace(GENERATED_SUFFIX, '')))
-  return (action.type === 'create' || action.type === 'delete') && owners.length > 1 ? { type: action.type } : action
+  const isCounted = action.type === 'create' || action.type === 'delete'
+  return isCounted && owners.length > 1 ? { ...action, count: undefined } : action
 }
 
 /** A Chinese message sets a name apart with spaces, which is wrong if the name itself begins in Chinese. */
