@@ -55,6 +55,13 @@ describe('the steps after a command', () => {
     expect(presentOf(session, scenes.at(-1).activity).steps).toHaveLength(9)
   })
 
+  test('do not show a new Service as failing before its Pods are listed', () => {
+    const isFailing = (line) =>
+      scenesOf(afterLine(line))[0].objects.scene.services.find(({ name }) => name === 'shop').isUnhealthy
+    expect(isFailing('kubectl expose deployment web --name=shop --port=80')).toBe(false)
+    expect(isFailing('kubectl expose deployment web --name=shop --port=80 --selector=app=none')).toBe(true)
+  })
+
   test('tell a drain as a cordon and evictions', () => {
     expect(said(stepActors('en', presentOf(afterLine('kubectl drain node-1')))).slice(0, 2)).toEqual([
       'Your command: cordons node-1: it gets no new Pods',

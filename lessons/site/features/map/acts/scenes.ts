@@ -13,7 +13,7 @@ import type { ActivityType } from '#shared/drawing/acts/strings.ts'
 import { lastInputOf } from '../../../session/worker/last-input.ts'
 import type { Session } from '../../../session/worker/session.ts'
 import { isSystemNamespace } from '../../../ui/cluster/system-namespaces.ts'
-import { namespaceIn } from '../model.ts'
+import { type MapObjects, namespaceIn } from '../model.ts'
 import type { Topic } from '../topics.ts'
 import { mapObjectsOf } from '../worker/objects.ts'
 import type { MapActivity, MapScene } from './model.ts'
@@ -62,6 +62,15 @@ function stepCountsToPlay(steps: readonly StepInRun[]): readonly number[] {
   return [...steps.slice(1, MAX_SCENES).map((_, index) => index + 1), last]
 }
 
+/** A Service that has just been written has no endpoints until the next step lists them, and that is no failure. */
+function withoutPassingFailure(objects: MapObjects, [step, next]: readonly ActStep[]): MapObjects {
+  if (!step || next?.acts[0]?.action.type !== 'list-endpoint') return objects
+  const isWritten = (key: string): boolean =>
+    step.acts.some(({ subject }) => subject.kind === 'Service' && subject.key === key)
+  const services = objects.scene.services.map((one) => (isWritten(one.key) ? { ...one, isUnhealthy: false } : one))
+  return { ...objects, scene: { ...objects.scene, services } }
+}
+
 /**
  * Returns a scene for each of the next steps, or else one scene of the present. Returns undefined while a step may still grow, so that
  * "creates 2 Pods" is not told as two steps.
@@ -80,7 +89,7 @@ export function nextScenes(session: Session, { topic, known, plays }: SceneReque
   )
 
   const sceneOf = (world: World, count: number, isActing: boolean): MapScene => ({
-    objects: mapObjectsOf(world, topic),
+    objects: withoutPassingFailure(mapObjectsOf(world, topic), isActing ? steps.slice(count - 1, count + 1) : []),
     activity: {
       input,
       now: isActing ? steps[count - 1]!.acts.at(-1)!.at : world.now,
