@@ -41,10 +41,10 @@ export const WORKER_CHUNKS: readonly ChunkGroup[] = [
     'lessons/site/features/inspector/queries.ts',
     'engine/parts/terminal.ts',
   ]),
-  // The map and the figures both tell who acts, and a lesson may open with only one of them.
-  group('acts', 9, ['lessons/shared/drawing/acts/steps.ts', 'engine/cluster/acts/waits.ts']),
   // A lesson may open with the map, which shares a few modules with the large groups below and must not load them.
-  group('map-objects', 8, ['lessons/site/features/map/queries.ts']),
+  group('map-objects', 9, ['lessons/site/features/map/queries.ts']),
+  // The map and the figures both tell who acts, once the reader has done something.
+  group('acts', 8, ['lessons/site/features/map/act-queries.ts']),
   group('stored-states', 7, ['lessons/site/session/worker/stored-states.ts']),
   group('uncommon', 6, ['lessons/site/session/worker/lazy/uncommon.ts']),
   group('network', 5, ['engine/parts/network.ts']),

@@ -15,7 +15,6 @@ import { type FittedDrawing, fittedDrawing, type Room } from './view/fit.ts'
 import { noteOf } from './view/note.ts'
 import { placesOfPods } from './view/rows.ts'
 import { objectWithId, WhyMark } from './WhyMark.tsx'
-import '../../../shared/drawing/drawing.css'
 import './map.css'
 
 /** These sizes are also in `map.css`. */

@@ -1,13 +1,8 @@
 /** What the map asks the cluster's worker. */
 import type { Cluster } from '../../session/worker/session.ts'
-import type { MapScene } from './acts/model.ts'
-import { nextScenes, type SceneRequest } from './acts/scenes.ts'
 import type { MapObjects } from './model.ts'
 import type { Topic } from './topics.ts'
 import { mapObjectsOf } from './worker/objects.ts'
 
 export const objects = ({ viewedWorld }: Cluster, topic: Topic | undefined): MapObjects =>
   mapObjectsOf(viewedWorld, topic)
-
-export const scenes = (cluster: Cluster, request: SceneRequest): readonly MapScene[] | undefined =>
-  nextScenes(cluster, request)

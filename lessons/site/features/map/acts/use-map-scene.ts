@@ -14,6 +14,8 @@ import { afterStep, latestScene, NO_PROGRESS, steppedTo, withScenes } from './pr
 
 const mapQueries = queriesOf<typeof import('../queries.ts')>('map/queries')
 
+const actQueries = queriesOf<typeof import('../act-queries.ts')>('map/act-queries')
+
 const dumpQueries = queriesOf<typeof import('../dump-queries.ts')>('map/dump-queries')
 
 const MIN_PAUSE = 60
@@ -29,13 +31,18 @@ const hasContent = (scene: Scene): boolean =>
     (list) => list.length > 0,
   )
 
-/** Without a topic, a cluster that is still empty and untouched is drawn from the page's own data, so the worker loads no code for it. */
-function useEmptyScene(topic: Topic | undefined): MapScene | undefined {
-  const scene = useScene()
+/** In a cluster that is healthy and untouched, nobody has anything to tell. */
+function useIsQuiet(): boolean {
   const whole = useUiState((state) => state.scene)
   const isTroubled = whole?.members !== undefined || whole?.pods.some(({ isUnhealthy }) => isUnhealthy) === true
   const isInUse = useUiState(({ frame }) => Boolean(frame?.traffic?.length || frame?.hasInput))
-  const isSimple = !(useIsDump() || isTroubled || isInUse || topic)
+  return !isTroubled && !isInUse
+}
+
+/** Without a topic, a quiet cluster that is still empty is drawn from the page's own data, so the worker loads no code for it. */
+function useEmptyScene(topic: Topic | undefined, isQuiet: boolean): MapScene | undefined {
+  const scene = useScene()
+  const isSimple = !useIsDump() && isQuiet && !topic
   return useMemo(() => {
     if (!scene || !isSimple || hasContent(scene)) return undefined
     return { objects: { scene, workloads: [], nodes: [], failingComponents: [], senders: [] } }
@@ -74,15 +81,21 @@ export function useMapScene(isVisible: boolean, topic: Topic | undefined, showsA
   // The scenes that are being played lack the fields of a new topic.
   useEffect(() => setProgress((last) => ({ ...last, mode: 'live' })), [topic])
 
+  const isQuiet = useIsQuiet()
   async function ask(): Promise<readonly MapScene[] | undefined> {
     if (getState().dump) return [{ objects: await dumpQueries.objects() }]
-    if (!showsActs) return [{ objects: await mapQueries.objects(topic) }]
+    if (!showsActs || isQuiet) return [{ objects: await mapQueries.objects(topic) }]
     const known = interruption.current === 'forget' ? undefined : latestScene(progress)?.activity
     const plays = interruption.current ? 'new-input' : 'everything'
-    return mapQueries.scenes({ topic, known, plays: prefersReducedMotion() ? 'nothing' : plays })
+    return actQueries.scenes({ topic, known, plays: prefersReducedMotion() ? 'nothing' : plays })
   }
-  const empty = useEmptyScene(topic)
-  const answer = useAnswer(ask, isVisible && !empty && mode === 'live', MIN_PAUSE, `${topic} ${commandCount}`)
+  const empty = useEmptyScene(topic, isQuiet)
+  const answer = useAnswer(
+    ask,
+    isVisible && !empty && mode === 'live',
+    MIN_PAUSE,
+    `${topic} ${commandCount} ${isQuiet}`,
+  )
   useLayoutEffect(() => {
     const scenes = empty ? [empty] : answer
     if (typeof scenes !== 'object') return
