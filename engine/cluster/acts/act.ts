@@ -59,6 +59,9 @@ export type EndpointCause = 'readiness' | 'selector' | 'deletion'
 /** Why a controller that does not only count creates or deletes an object. */
 export type Duty = 'completions' | 'schedule' | 'ordinal' | 'claim-template' | 'bare-node' | 'namespace' | 'owner'
 
+/** The admission check that has refused a Pod. */
+export type Refusal = 'quota' | 'limit-range' | 'pod-security' | 'service-account'
+
 /** A probe whose failure makes the kubelet replace the container. */
 export type FatalProbe = Exclude<ProbeKind, 'readiness'>
 
@@ -68,7 +71,7 @@ export type Write =
   /** The Deployment controller creates a ReplicaSet, because none has the Deployment's template. */
   | { readonly type: 'add-version' }
   /** A ReplicaSet reports that the API server has refused its new Pod. */
-  | { readonly type: 'fail-to-create' }
+  | { readonly type: 'fail-to-create'; readonly refusal?: Refusal | undefined }
   | { readonly type: 'delete'; readonly count?: PodCount | undefined; readonly duty?: Duty | undefined }
   /** Gives a Job the condition `Complete` or `Failed`. */
   | { readonly type: 'finish-job'; readonly hasFailed: boolean }
@@ -80,8 +83,10 @@ export type Write =
   | { readonly type: 'remove' }
   | { readonly type: 'update' }
   | { readonly type: 'scale'; readonly from: number; readonly to: number; readonly cause?: ScaleCause | undefined }
-  /** A controller becomes the owner of an object, or stops being it. */
-  | { readonly type: 'adopt' | 'release' }
+  /** A controller becomes the owner of an object. */
+  | { readonly type: 'adopt' }
+  /** An object loses its owner. `isUnselected` is set if the owner has let it go, because its selector no longer matches. */
+  | { readonly type: 'release'; readonly isUnselected?: true }
   | { readonly type: 'bind'; readonly node: string }
   | { readonly type: 'find-no-node'; readonly obstacle?: Obstacle | undefined }
   /** The scheduler notes on a claim for which node its volume is to be made. */
@@ -164,6 +169,8 @@ export type WaitReason =
   | { readonly type: 'mount-retry' | 'config-retry' }
   /** For the end of an autoscaler's stabilization window, after which it scales down. */
   | { readonly type: 'stabilization' }
+  /** For the first sync of a new autoscaler. Later ones are routine. */
+  | { readonly type: 'first-check' }
   /** For the next time in a CronJob's schedule. */
   | { readonly type: 'schedule' }
   /** For kube-proxy's next synchronization, in which it learns of changed endpoints. `isLeaving` is set for a Pod that is no longer listed. */

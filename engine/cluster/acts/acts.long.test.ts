@@ -103,7 +103,7 @@ describe('workloads', () => {
 
   test('a relabelled Pod is released and unlisted, and adopted when it matches again', () => {
     const left = runAfter(WEB, `kubectl label ${FIRST_POD} app=debug --overwrite`, seconds(10))
-    expect(actionsIn(left, 'release', 'adopt')).toEqual([{ type: 'release' }])
+    expect(actionsIn(left, 'release', 'adopt')).toEqual([{ type: 'release', isUnselected: true }])
     expect(actionsIn(left, 'unlist-endpoint')).toEqual([{ type: 'unlist-endpoint', cause: 'selector' }])
     const back = runAfter(left.world, 'kubectl label pod -l app=debug app=web --overwrite', seconds(10))
     expect(actionsIn(back, 'release', 'adopt')).toEqual([{ type: 'adopt' }])
@@ -112,7 +112,7 @@ describe('workloads', () => {
 
   test('a refused Pod is one act, however often the controller tries', () => {
     const run = runAfter(WEB, 'kubectl set serviceaccount deployment web missing', seconds(30))
-    expect(actionsIn(run, 'fail-to-create', 'create')).toEqual([{ type: 'fail-to-create' }])
+    expect(actionsIn(run, 'fail-to-create', 'create')).toEqual([{ type: 'fail-to-create', refusal: 'service-account' }])
   })
 })
 
@@ -311,4 +311,25 @@ describe('controllers that do not only count', () => {
     const shop = clusterWith('one-node', 'kubectl create namespace shop', 'kubectl -n shop run web --image=nginx:1.27')
     expect(dutiesIn(runAfter(shop, 'kubectl delete namespace shop', seconds(30)))).toContain('namespace Pod')
   })
+})
+
+test.each([
+  ['quota', 'kubectl create quota small --hard=pods=0'],
+  ['pod-security', 'kubectl label namespace default pod-security.kubernetes.io/enforce=restricted'],
+  [
+    'limit-range',
+    `echo '{"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"low"},"spec":{"limits":[{"type":"Pod","max":{"cpu":"1"}}]}}' | kubectl apply -f -`,
+  ],
+])('a refused Pod names the check: %s', (refusal, setup) => {
+  const run = runAfter(clusterWith('one-node', setup), 'kubectl create deployment web --image=nginx:1.27', seconds(5))
+  expect(actionsIn(run, 'fail-to-create')).toEqual([{ type: 'fail-to-create', refusal }])
+})
+
+test('only an owner lets a Pod go because of its labels', () => {
+  const releasesAfter = (line) => actionsIn(runAfter(WEB, line, seconds(5)), 'release')[0]
+  expect(releasesAfter('kubectl label pods -l app=web app=debug --overwrite')).toEqual({
+    type: 'release',
+    isUnselected: true,
+  })
+  expect(releasesAfter('kubectl delete deployment web --cascade=orphan')).toEqual({ type: 'release' })
 })

@@ -154,3 +154,13 @@ test('a CronJob gets its Job when its time has come, unless it is suspended', ()
   const suspended = runAfter(world, `kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'`, seconds(1))
   expect(waitsOf(suspended.world)).toEqual([])
 })
+
+test('a new autoscaler raises the replicas to its minimum at its first check', () => {
+  const start = clusterWith('one-node', 'kubectl create deployment web --image=nginx:1.27')
+  const { world } = runAfter(start, 'kubectl autoscale deployment web --min=3 --max=6', seconds(1))
+  const [wait] = waitsOf(world)
+  expect(wait!.reason).toEqual({ type: 'first-check' })
+  const later = runAfter(world, 'true', seconds(25))
+  expectOnTime([later.acts.find(({ action }) => action.type === 'scale')!.at - wait!.until], 1, AT_ONCE)
+  expect(waitsOf(later.world)).toEqual([])
+})

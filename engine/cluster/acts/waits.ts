@@ -10,7 +10,7 @@ import { getObject, listObjects } from '../../etcd/store.ts'
 import { LEASE_NAMESPACE, LEASES, type Node, type NodeLease } from '../../kinds/core/node/node.ts'
 import { LEASE_RENEW_INTERVAL, leaseRenewTime } from '../../node/heartbeat.ts'
 import { getSorted, hasSorted, sortedEntries } from '../../std/sorted.ts'
-import { instantOf } from '../../std/time.ts'
+import { instantOf, type Millis } from '../../std/time.ts'
 import { PROXY_MIN_SYNC_PERIOD } from '../latency.ts'
 import { sharedInformerOf, storeOf, type World } from '../world.ts'
 import { controllerNamed, KUBE_PROXY, kubeletOn, NO_DEADLINE, SCHEDULER, subjectOf, type Wait } from './act.ts'
@@ -56,13 +56,14 @@ function tolerationWaits(world: World): readonly Wait[] {
   })
 }
 
+const autoscalerAt = (world: World, key: string): HorizontalPodAutoscaler | undefined =>
+  getObject(storeOf(world), 'horizontalpodautoscalers.autoscaling', key) as HorizontalPodAutoscaler | undefined
+
 /** An autoscaler that wants fewer Pods waits until the last recommendation that was as high as their number has left its window. */
 function stabilizationWaits(world: World): readonly Wait[] {
   const actor = controllerNamed('horizontal-pod-autoscaler')
   return savedStatesOf<{ readonly history?: ScalingHistory }>(world, actor.name).flatMap(([key, { history }]) => {
-    const autoscaler = getObject(storeOf(world), 'horizontalpodautoscalers.autoscaling', key) as
-      | HorizontalPodAutoscaler
-      | undefined
+    const autoscaler = autoscalerAt(world, key)
     const recommendations = history?.recommendations ?? []
     const replicas = autoscaler?.status?.desiredReplicas ?? 0
     const lastHigh = recommendations.findLast((recommendation) => recommendation.replicas >= replicas)
@@ -71,6 +72,17 @@ function stabilizationWaits(world: World): readonly Wait[] {
     if (replicas <= minReplicas || behavior?.scaleDown?.selectPolicy === 'Disabled') return []
     const until = lastHigh.at + scaleDownWindowOf(behavior)
     return { actor, reason: { type: 'stabilization' }, subject: subjectOf(autoscaler), since: lastHigh.at, until }
+  })
+}
+
+/** A new autoscaler does nothing for one period, and then writes its first conditions. */
+function firstCheckWaits(world: World): readonly Wait[] {
+  const actor = controllerNamed('horizontal-pod-autoscaler')
+  return savedStatesOf<{ readonly nextSyncAt: Millis }>(world, actor.name).flatMap(([key, { nextSyncAt }]) => {
+    const autoscaler = autoscalerAt(world, key)
+    if (!autoscaler || autoscaler.status?.conditions?.length) return []
+    const since = instantOf(autoscaler.metadata.creationTimestamp ?? '') ?? world.now
+    return { actor, reason: { type: 'first-check' }, subject: subjectOf(autoscaler), since, until: nextSyncAt }
   })
 }
 
@@ -130,6 +142,7 @@ export const waitsOf = (world: World): readonly Wait[] =>
     ...heartbeatWaits(world),
     ...tolerationWaits(world),
     ...stabilizationWaits(world),
+    ...firstCheckWaits(world),
     ...scheduleWaits(world),
     ...proxyWaits(world),
     ...kubeletWaits(world),

@@ -10,7 +10,15 @@ import { conditionOf, isPodActive, isPodReady } from '../../kinds/core/pod/pod-s
 import { PROBE_KINDS, probeOf } from '../../node/kubelet/prober/worker.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { type Act, type Actor, type PodCount, subjectOf, type Write } from './act.ts'
-import { dutyOf, evictionCauseOf, isUnschedulable, obstacleOf, scaleCauseOf, unlistingCauseOf } from './causes.ts'
+import {
+  dutyOf,
+  evictionCauseOf,
+  isUnschedulable,
+  obstacleOf,
+  refusalIn,
+  scaleCauseOf,
+  unlistingCauseOf,
+} from './causes.ts'
 import { endpointChanges, hasEndpointFor } from './endpoints.ts'
 
 type WriteAct = Pick<Act, 'action' | 'subject'>
@@ -79,9 +87,12 @@ function reclaimWrite(before: KubeObject, after: KubeObject | undefined, actor: 
   return beginsDeletion && actor.role === 'controller' ? { type: 'delete-volume' } : undefined
 }
 
-function ownerWrite(before: KubeObject, after: KubeObject): Write | undefined {
+function ownerWrite(before: KubeObject, after: KubeObject, { role, name }: Actor): Write | undefined {
   if (controllerOf(before)?.uid === controllerOf(after)?.uid) return undefined
-  return { type: controllerOf(after) ? 'adopt' : 'release' }
+  if (controllerOf(after)) return { type: 'adopt' }
+  // The garbage collector removes an owner too, if that is deleted without its dependents.
+  const isOwner = role === 'controller' && name !== 'generic-garbage-collector'
+  return { type: 'release', ...(isOwner && { isUnselected: true }) }
 }
 
 function scaleWrite(before: KubeObject, after: KubeObject): Write | undefined {
@@ -90,11 +101,12 @@ function scaleWrite(before: KubeObject, after: KubeObject): Write | undefined {
   return typeof from === 'number' && typeof to === 'number' && from !== to ? { type: 'scale', from, to } : undefined
 }
 
-const failsToCreate = ({ status }: ReplicaSet): boolean =>
-  (status?.conditions ?? []).some(({ type, reason }) => type === 'ReplicaFailure' && reason === 'FailedCreate')
+const creationFailureOf = ({ status }: ReplicaSet): { readonly message?: string } | undefined =>
+  status?.conditions?.find(({ type, reason }) => type === 'ReplicaFailure' && reason === 'FailedCreate')
 
 function replicaSetWrite(before: ReplicaSet, after: ReplicaSet, actor: Actor, store: Store): Write | undefined {
-  if (!failsToCreate(before) && failsToCreate(after)) return { type: 'fail-to-create' }
+  const failure = creationFailureOf(before) ? undefined : creationFailureOf(after)
+  if (failure) return { type: 'fail-to-create', refusal: refusalIn(failure.message ?? '') }
   const write = scaleWrite(before, after)
   if (write?.type !== 'scale' || actor.name !== 'deployment-controller') return write
   return { ...write, cause: scaleCauseOf(store, before as StoredReplicaSet, write.to) }
@@ -137,7 +149,7 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
     return isDisruptionTarget(before)
       ? { type: 'evict', cause: evictionCauseOf(store, before as Pod) }
       : { type: 'delete', count: countFor(before), duty: dutyOf(actor, 'delete', before) }
-  const known = writeOfKind(before, after, actor, store) ?? ownerWrite(before, after)
+  const known = writeOfKind(before, after, actor, store) ?? ownerWrite(before, after, actor)
   if (known) return known
   // An eviction sets this condition just before it deletes the Pod, and the deletion is the act.
   if (isDisruptionTarget(after) && !isDisruptionTarget(before)) return undefined

@@ -53,7 +53,7 @@ claims:
   - says: The Pod has passed every step
     steps: [expect: { ready: 1, statuses: Running }]
   - says: Without its ServiceAccount, there is no Pod
-    steps: [choose: { fault: ServiceAccount }, finish, expect: { pods: 0 }, acts: [the API server refuses it]]
+    steps: [choose: { fault: ServiceAccount }, finish, expect: { pods: 0 }, acts: ["no such ServiceAccount: the API server refuses its Pod"]]
   - says: The scheduler finds no node
     steps: [choose: { fault: Selector }, finish, expect: { pending: 1 }, acts: [no labels match]]
   - says: it has a node but no container
@@ -73,7 +73,7 @@ claims:
       - finish
       - choose: { fault: ServiceAccount }
       - finish
-      - acts: [the API server refuses it]
+      - acts: ["no such ServiceAccount: the API server refuses its Pod"]
       - choose: { fault: None }
       - finish
       - expect: { pods: 1, ready: 1 }

@@ -48,8 +48,8 @@ describe('the wording', () => {
     [{ type: 'restart', container: 'web', cause: 'Unknown' }, 'restarts web-a', '重启 web-a'],
     [
       { type: 'find-no-node', obstacle: 'cpu' },
-      'too little CPU left: no node fits web-a',
-      '剩余 CPU 不足：没有节点适合 web-a',
+      'too little CPU left for the request: no node fits web-a',
+      '剩余 CPU 少于请求值：没有节点适合 web-a',
     ],
     [
       { type: 'probe-fail', probe: 'readiness', failures: 2, threshold: 3 },

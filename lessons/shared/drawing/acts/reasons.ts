@@ -1,9 +1,18 @@
 /** The reasons that actors give for their acts, in English and Chinese. A message starts with its reason, as in "had 3, wants 4: creates web D". */
-import type { Duty, EndpointCause, EvictionCause, Obstacle, PodCount, ScaleCause } from '#engine/cluster/acts/act.ts'
+import type {
+  Duty,
+  EndpointCause,
+  EvictionCause,
+  Obstacle,
+  PodCount,
+  Refusal,
+  ScaleCause,
+} from '#engine/cluster/acts/act.ts'
 
 interface Reasons {
   readonly count: (count: PodCount) => string
   readonly duties: Readonly<Record<Duty, string>>
+  readonly refusals: Readonly<Record<Refusal, string>>
   readonly scale: (cause: ScaleCause) => string
   readonly obstacles: Readonly<Record<Obstacle, string>>
   readonly evictions: Readonly<Record<EvictionCause, string>>
@@ -17,11 +26,17 @@ const EN: Reasons = {
   duties: {
     completions: 'the Job is not done',
     schedule: 'it is time',
-    ordinal: 'a number has no Pod',
+    ordinal: 'it is missing',
     'claim-template': 'each Pod gets a claim',
     'bare-node': 'each node needs one',
     namespace: 'namespace was deleted',
     owner: 'owner was deleted',
+  },
+  refusals: {
+    quota: 'against the quota',
+    'limit-range': 'outside the LimitRange',
+    'pod-security': 'against Pod Security',
+    'service-account': 'no such ServiceAccount',
   },
   scale(cause) {
     if (cause.type === 'replicas') return `wants ${cause.replicas}`
@@ -32,8 +47,8 @@ const EN: Reasons = {
       : `had ${cause.ready} ready, needs ${cause.least}`
   },
   obstacles: {
-    cpu: 'too little CPU left',
-    memory: 'too little memory left',
+    cpu: 'too little CPU left for the request',
+    memory: 'too little memory left for the request',
     volume: 'its volume is out of reach',
     claim: 'its claim has no volume',
     spread: 'Pods must stay apart',
@@ -64,11 +79,17 @@ const ZH_CN: typeof EN = {
   duties: {
     completions: 'Job 尚未完成',
     schedule: '时间已到',
-    ordinal: '有序号缺少 Pod',
+    ordinal: '缺少这个序号',
     'claim-template': '每个 Pod 各有一个 PVC',
     'bare-node': '每个节点都需要一个',
     namespace: '命名空间已被删除',
     owner: '属主已被删除',
+  },
+  refusals: {
+    quota: '不符合配额',
+    'limit-range': '超出 LimitRange',
+    'pod-security': '违反 Pod 安全性标准',
+    'service-account': 'ServiceAccount 不存在',
   },
   scale(cause) {
     if (cause.type === 'replicas') return `应有 ${cause.replicas} 个`
@@ -79,8 +100,8 @@ const ZH_CN: typeof EN = {
       : `原有 ${cause.ready} 个就绪，只需 ${cause.least} 个`
   },
   obstacles: {
-    cpu: '剩余 CPU 不足',
-    memory: '剩余内存不足',
+    cpu: '剩余 CPU 少于请求值',
+    memory: '剩余内存少于请求值',
     volume: '访问不到它的卷',
     claim: '它的 PVC 还没有卷',
     spread: 'Pod 必须分散',

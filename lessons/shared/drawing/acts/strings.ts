@@ -48,7 +48,10 @@ const EN = {
     'add-version': (what) => `new template: creates ${what}`,
     'finish-job': (what, { hasFailed }) =>
       hasFailed ? `gives up: marks ${what} as failed` : `enough Pods succeeded: completes ${what}`,
-    'fail-to-create': () => 'asks for a Pod, but the API server refuses it',
+    'fail-to-create': (_what, { refusal }) =>
+      refusal
+        ? `${REASONS.en.refusals[refusal]}: the API server refuses its Pod`
+        : 'asks for a Pod, but the API server refuses it',
     evict: (what, { cause }) => `${enReason(cause && REASONS.en.evictions[cause])}evicts (deletes) ${what}`,
     'delete-node': (what) => `the instance is gone: deletes ${what}`,
     remove: (what) => `removes the record of ${what}`,
@@ -58,7 +61,7 @@ const EN = {
         ? `${REASONS.en.scale(cause)}: ${to > from ? 'grows' : 'shrinks'} ${what} to ${to}`
         : `scales ${what} from ${from} to ${to}`,
     adopt: (what) => `${what} matches the selector: adopts it`,
-    release: (what) => `no longer counts ${what} as its own`,
+    release: (what, { isUnselected }) => `${isUnselected ? 'labels do not match: ' : ''}no longer counts ${what}`,
     bind: (what, { node }) => `chooses ${node} for ${what}`,
     'find-no-node': (what, { obstacle }) =>
       `${enReason(obstacle && REASONS.en.obstacles[obstacle])}no node fits ${what}`,
@@ -113,6 +116,7 @@ const EN = {
     'volume-sync': (what, left) => `rewrites the volume of ${what} at its next sync, in ${left}`,
     'mount-retry': (what, left) => `cannot mount a volume of ${what}, retries in ${left}`,
     'config-retry': (what, left) => `cannot set the variables of ${what}, retries in ${left}`,
+    'first-check': (_what, left) => `checks for the first time in ${left}`,
     schedule: (what, left) => `next run of ${what} is due in ${left}`,
     stabilization: (_what, left) => `wants fewer Pods, but waits for ${left}`,
     'proxy-sync': (what, left, { isLeaving }) =>
@@ -146,7 +150,8 @@ const ZH_CN: typeof EN = {
     'add-version': (what) => `模板变了：创建 ${what}`,
     'finish-job': (what, { hasFailed }) =>
       hasFailed ? `不再重试：把 ${what} 标记为失败` : `成功数已达标：把 ${what} 标记为完成`,
-    'fail-to-create': () => '请求创建 Pod，却被 API 服务器拒绝',
+    'fail-to-create': (_what, { refusal }) =>
+      `${zhReason(refusal && REASONS['zh-cn'].refusals[refusal])}API 服务器拒绝创建 Pod`,
     evict: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].evictions[cause])}驱逐（删除）${what}`,
     'delete-node': (what) => `实例已不存在：删除 ${what}`,
     remove: (what) => `移除 ${what} 的记录`,
@@ -156,7 +161,7 @@ const ZH_CN: typeof EN = {
         ? `${REASONS['zh-cn'].scale(cause)}：把 ${what} ${to > from ? '增' : '减'}到 ${to}`
         : `把 ${what} 从 ${from} 调到 ${to}`,
     adopt: (what) => `${what} 符合选择算符：接管它`,
-    release: (what) => `不再把 ${what} 算作自己的`,
+    release: (what, { isUnselected }) => `${isUnselected ? '标签不匹配：' : ''}不再把 ${what} 算作自己的`,
     bind: (what, { node }) => `为 ${what} 选择 ${node}`,
     'find-no-node': (what, { obstacle }) =>
       `${zhReason(obstacle && REASONS['zh-cn'].obstacles[obstacle])}没有节点适合 ${what}`,
@@ -210,6 +215,7 @@ const ZH_CN: typeof EN = {
     'volume-sync': (what, left) => `${left}后同步 ${what}，届时重写它的卷`,
     'mount-retry': (what, left) => `无法挂载 ${what} 的卷，${left}后重试`,
     'config-retry': (what, left) => `无法设置 ${what} 的环境变量，${left}后重试`,
+    'first-check': (_what, left) => `${left}后进行第一次检查`,
     schedule: (what, left) => `${left}后是 ${what} 的下一个调度时间`,
     stabilization: (_what, left) => `想减少 Pod，但还要等 ${left}`,
     'proxy-sync': (what, left, { isLeaving }) => `${isLeaving ? '仍在' : '尚未'}向 ${what} 转发请求，${left}后更新`,
