@@ -55,6 +55,13 @@ describe('the steps after a command', () => {
     expect(presentOf(session, scenes.at(-1).activity).steps).toHaveLength(9)
   })
 
+  test('count no evicted Pod of the cluster itself', () => {
+    const drains = ['node-1', 'node-2'].map((node) => afterLine(`kubectl drain ${node} --ignore-daemonsets --force`))
+    const acts = drains.flatMap((session) => presentOf(session).steps.flatMap((step) => step.acts))
+    const evicted = acts.filter(({ action }) => action.type === 'evict').map(({ subject }) => subject.key.split('/')[0])
+    expect(evicted).toEqual(['default', 'default'])
+  })
+
   test('do not show a new Service as failing before its Pods are listed', () => {
     const isFailing = (line) =>
       scenesOf(afterLine(line))[0].objects.scene.services.find(({ name }) => name === 'shop').isUnhealthy

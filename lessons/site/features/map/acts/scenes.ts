@@ -35,7 +35,8 @@ const MAX_HOLD: Millis = 500
 
 /** Only the lessons about addresses have introduced kube-proxy. That a kubelet learns of a Pod follows from its binding. */
 function isShown(topic: Topic | undefined, actor: Actor, type: ActivityType, { key }: Subject): boolean {
-  if (actor.role === 'user') return type !== 'remove'
+  // A drain also evicts the cluster's own Pods, which are not drawn, and so must not be counted.
+  if (actor.role === 'user' && type !== 'evict') return type !== 'remove'
   if (actor.role === 'proxy' && topic !== 'addresses') return false
   if (type === 'receive' || isRoutine(actor, type)) return false
   return castNameOf(actor) !== undefined && !isSystemNamespace(namespaceIn(key))

@@ -77,9 +77,11 @@ const autoscalerText = ({ min, max, cpu, targetCpu }: Autoscaler): string =>
 function workloadDetails({ strings, tags, topic, colours }: MapContext, { id, workload }: WorkloadCard): Partial<Box> {
   const { owner, autoscaler, groups, desired } = workload
   const newest = groups.find(({ age }) => age === 'new')
+  // kubectl counts a Pod as up to date even if it never runs, and then a stuck rollout looks complete.
+  const newlyReady = newest?.pods.filter(({ health }) => health === 'ready') ?? []
   const claims = unique(podsOf(workload).flatMap((pod) => pod.claims.map(({ name }) => name)))
   const texts = [
-    newest && fill(strings.updatedCount, { count: Math.min(newest.pods.length, desired), desired }),
+    newest && fill(strings.newReadyCount, { count: Math.min(newlyReady.length, desired), desired }),
     owner && !tags[objectId(owner)] && `${strings.ownedBy} ${owner.kind} ${owner.name}`,
     autoscaler && !tags[objectId(autoscaler)] && autoscalerText(autoscaler),
     !topic && claims.length > 0 && `PVC ${firstOf(claims)}`,
