@@ -21,7 +21,7 @@ test('"the controller" is not the node controller', () => {
 
 test('"you" names no part', () => {
   expect(termsOf({ kind: 'user', name: 'kubectl drain' })).toEqual(['kubectl drain'])
-  expect(termsOf({ kind: 'user', name: 'Your command' })).toEqual([])
+  expect(termsOf({ kind: 'user', name: 'You' })).toEqual([])
   expect(termsOf({ kind: 'Client', name: '你' })).toEqual([])
 })
 
