@@ -38,6 +38,15 @@ test('the first lesson has the map and few controls, and hides an answer until i
   expect(complaints).toEqual([])
 })
 
+test('the paragraphs of a lesson stand apart', async () => {
+  const { page } = await site.open('/before-the-cluster/what-is-kubernetes/')
+  const margin = await page
+    .locator('.prose p + p')
+    .first()
+    .evaluate((paragraph) => Number.parseFloat(getComputedStyle(paragraph).marginTop))
+  expect(margin).toBeGreaterThanOrEqual(12)
+})
+
 test('a picture in the text folds up while the pane of pictures shows it', async () => {
   const { page, complaints } = await site.open('/workloads/deployments/')
   await waitForPrompt(page)
