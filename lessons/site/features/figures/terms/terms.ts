@@ -18,7 +18,7 @@ const ACTOR_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries(CAST).map(([kind, { texts }]) => [kind, Object.values(texts).map(([name]) => name)]),
 )
 
-const READER_NAMES = ['You', '你']
+const READER_NAMES = Object.values({ en: 'You', 'zh-cn': '你' })
 
 /** A text calls these by their own names, such as "Ana" or "etcd", and not by their kind. */
 const NAMED_KINDS = ['Client', 'Component']
