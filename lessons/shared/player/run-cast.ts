@@ -1,7 +1,7 @@
 /** Chooses the few actors that matter for a recorded run, and numbers their acts. The choice is the same in every frame. */
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { Involvement, RunActivity } from '#engine/check/model/run-activity.ts'
-import type { Act, Actor, Subject, Wait } from '#engine/cluster/acts/act.ts'
+import type { Act, Actor, Subject, Wait, WaitReason } from '#engine/cluster/acts/act.ts'
 import { unique } from '#engine/std/lists.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { CAST, type CastName, castNameOf, isRoutine } from '../drawing/acts/cast.ts'
@@ -107,6 +107,10 @@ function stepsOf(acts: readonly Act[]): readonly TimedStep[] {
   })
 }
 
+/** Nothing depends on it yet, and it would hide what the kubelet has just done. */
+const isFirstLivenessProbe = (reason: WaitReason): boolean =>
+  reason.type === 'probe' && reason.probe === 'liveness' && reason.failures === 0
+
 const NO_ACTIVITY: RunActivity = { acts: [], waits: [], omitted: 0 }
 
 export function castOf(run: RecordedRun, room: Room): RunCast {
@@ -125,7 +129,7 @@ export function castOf(run: RecordedRun, room: Room): RunCast {
     .filter(({ actor, action }) => isShown(actor, action.type))
   const waits = activity.waits
     .map((wait): TimedWait => ({ ...wait, actor: actorOf(wait), subject: subjectOf(wait) }))
-    .filter(({ actor, reason }) => isShown(actor, reason.type))
+    .filter(({ actor, reason }) => isShown(actor, reason.type) && !isFirstLivenessProbe(reason))
     .sort((one, other) => one.until - other.until)
   return { central, hasKubelets, steps: stepsOf(acts), waits }
 }

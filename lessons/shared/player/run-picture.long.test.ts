@@ -46,6 +46,14 @@ test('after a power cut, the node controller counts down twice, and the record o
   expect([cut - 1, cut, cut + 120_000].map(outdatedAt)).toEqual([[], ['web A'], []])
 })
 
+test('the wait for a first liveness probe is recorded, but not shown', () => {
+  const container = { ...PROBED, livenessProbe: PROBED.readinessProbe }
+  const run = recorded({ steps: RESTART, expect: ANSWERS }, web({ replicas: 2, container }))
+  const probesIn = (waits) => new Set(waits.flatMap(({ reason }) => reason.probe ?? []))
+  expect(probesIn(run.activity.waits)).toContain('liveness')
+  expect(probesIn(castOf(run, { central: 2, hasKubelets: true }).waits)).not.toContain('liveness')
+})
+
 test('in a rollout that fails, the kubelet has sent SIGTERM while kube-proxy has yet to learn', () => {
   const said = saidAt(ROLLOUT, violationOf(ROLLOUT)).join('\n')
   expect(said).toMatch(/ReplicaSet controller: .*deletes web A/)
