@@ -34,7 +34,7 @@ async function moveSplitter(page: Page, orientation: string, key: string, presse
 export async function workspace(): Promise<Buffer> {
   const site = await startSite()
   try {
-    const { page } = await site.open('/', { width: 1280, height: 876 })
+    const { page } = await site.open('/', { width: 1200, height: 780 })
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await page.goto(new URL('before-the-cluster/what-is-kubernetes/', site.address).href)
     await waitForPrompt(page)
