@@ -74,7 +74,7 @@ const Board = (props: PartProps): JSX.Element => (
     label={props.strings.cluster}
     language={props.language}
     onAction={(pod, control) => props.perform({ type: 'press', control, pod })}
-    overlay={(layout) => <RequestDots {...props} layout={layout} />}
+    overlay={(layout) => showsBoard(props.figure) && <RequestDots {...props} layout={layout} />}
   />
 )
 
