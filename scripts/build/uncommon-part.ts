@@ -21,7 +21,7 @@ const BACK = '?back'
  * the pictures do none of these, and a lesson may open with them.
  */
 const LATER_ENTRY_POINT =
-  /\/(engine\/parts|worker\/lazy)\/(?!terminal|scenes|uncommon)[\w-]+\.ts$|\/features\/(?!(terminal|inspector|map|pictures)\/queries)[\w-]+\/([\w-]*queries|service)\.ts$/
+  /\/(engine\/parts|worker\/lazy)\/(?!terminal|scenes|uncommon)[\w-]+\.ts$|\/features\/(?!(terminal|inspector|map|pictures)\/(act-)?queries)[\w-]+\/([\w-]*queries|service)\.ts$/
 
 const LISTED_FILE = /^import '(.+)'(?: \/\/ except (.+))?$/gm
 const IMPORT = /^(import .* from )"(\..+)"/gm
