@@ -57,7 +57,10 @@ test('a link carries a moved fault, a condition, the fix and the moment, also to
   await page.locator('.live-conditions .cm-content').fill('pods.ready(.size() + 40')
   await press(page, 'Add a chart')
   await shows(page, '.live-conditions', /column/i)
-  await page.locator('.live-conditions .cm-content').fill('pods.ready().size() + 40')
+  // `fill` selects the text behind the editor's back, and that selection can be lost when the editor underlines the error.
+  await page.locator('.live-conditions .cm-content').press('ControlOrMeta+a')
+  await page.keyboard.insertText('pods.ready().size() + 40')
+  await expect.poll(() => page.textContent('.live-conditions .cm-content')).toBe('pods.ready().size() + 40')
   await press(page, 'Add a chart')
   await shows(page, '.live-conditions output', '40')
   await press(page, 'Try the fix')
