@@ -52,7 +52,7 @@ test('it gives the outcome and the times of each run', () => {
 
 test('it tells the records, their owners, and what each actor says', () => {
   const twin = twinOf(figureFileNamed('delete-or-fix'))
-  expect(twin).toContain('<li>ReplicaSet: wants 1 · has 1, ngnix:1.27, owns web A</li>')
+  expect(twin).toContain('<li>Deployment web: wants 1 · has 1 · 0 ready, template: ngnix:1.27, owns web A</li>')
   expect(twin).toMatch(
     /<li>ReplicaSet controller: counts the Pods<\/li><li>kubelet \(node-1\): backs off, pulls again for web A in \d+ s<\/li>/,
   )
