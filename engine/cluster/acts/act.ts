@@ -42,7 +42,7 @@ export type ScaleCause =
   | { readonly type: 'recreate' }
   /** The ReplicaSets together want fewer Pods than `maxSurge` allows. */
   | { readonly type: 'room'; readonly found: number; readonly most: number }
-  /** The Pods that an old ReplicaSet loses are not available, so nobody misses them. */
+  /** The Pods that an old ReplicaSet loses are not available, so removing them does not reduce availability. */
   | { readonly type: 'unready' }
   /** As many Pods stay available as `maxUnavailable` requires. */
   | { readonly type: 'spare'; readonly ready: number; readonly least: number }

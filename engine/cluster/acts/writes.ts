@@ -38,7 +38,7 @@ function podCountFor(store: Store, object: KubeObject): PodCount | undefined {
   return { found, wanted: replicaSet.spec?.replicas ?? 1 }
 }
 
-/** A Pod that its kubelet has evicted keeps the condition, but whoever deletes it later only tidies up. */
+/** A Pod that its kubelet has evicted keeps the condition `DisruptionTarget`, but its later deletion is not an eviction. */
 function isDisruptionTarget(object: KubeObject): boolean {
   const condition = object.kind === 'Pod' ? conditionOf(object as Pod, 'DisruptionTarget') : undefined
   return condition?.status === 'True' && condition.reason !== 'TerminationByKubelet'

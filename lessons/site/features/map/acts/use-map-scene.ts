@@ -31,7 +31,7 @@ const hasContent = (scene: Scene): boolean =>
     (list) => list.length > 0,
   )
 
-/** In a cluster that is healthy and untouched, nobody has anything to tell. */
+/** Whether the cluster is healthy, has no traffic, and has had no input from the learner. The map then shows no acts or waits. */
 function useIsQuiet(): boolean {
   const whole = useUiState((state) => state.scene)
   const isTroubled = whole?.members !== undefined || whole?.pods.some(({ isUnhealthy }) => isUnhealthy) === true
