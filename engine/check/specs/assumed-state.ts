@@ -3,12 +3,13 @@
  * makes up placeholders, for objects that the manifests use and do not define, and substitutes, which are modified
  * copies that the simulation stores in place of manifests.
  */
+
+import { differingPaths } from '../../api/differing-paths.ts'
 import type { RoleBinding } from '../../api/types.generated.ts'
 import type { AssumedField, AssumedState } from '../../conditions/functions/objects.ts'
 import { jsonKeysAt } from '../../std/json-value.ts'
 import { isMadeUp } from '../deploy/setup/planning.ts'
 import { isKnownToExist, isListedAsAbsent } from '../load/absence/presence.ts'
-import { differingPaths } from '../load/steps/differences.ts'
 import type { Assumption } from '../model/assumption.ts'
 import type { ClusterSetup } from '../model/cluster-setup.ts'
 import { builtInKindOf, type FieldPath, kindOf, nameOf, namespaceOf, titleOf } from '../model/identity.ts'

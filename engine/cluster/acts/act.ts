@@ -65,6 +65,18 @@ export type Refusal = 'quota' | 'limit-range' | 'pod-security' | 'service-accoun
 /** A probe whose failure makes the kubelet replace the container. */
 export type FatalProbe = Exclude<ProbeKind, 'readiness'>
 
+/** What a user has changed in an object. */
+export interface Edit {
+  readonly part: 'image' | 'label' | 'field'
+  /** The key of the label, or the end of the field's path, such as `requests.cpu`. */
+  readonly name: string
+  /** The new value, unless it is a list or a map, or may be confidential. */
+  readonly value?: string
+  readonly isRemoved?: true
+  /** The same write has changed other fields too. */
+  readonly hasOthers?: true
+}
+
 /** What an actor writes to the API server. */
 export type Write =
   | { readonly type: 'create'; readonly count?: PodCount | undefined; readonly duty?: Duty | undefined }
@@ -81,7 +93,7 @@ export type Write =
   | { readonly type: 'delete-node' }
   /** The end of a deletion that had to wait, for a grace period or a finalizer. */
   | { readonly type: 'remove' }
-  | { readonly type: 'update' }
+  | { readonly type: 'update'; readonly edit?: Edit | undefined }
   | { readonly type: 'scale'; readonly from: number; readonly to: number; readonly cause?: ScaleCause | undefined }
   /** A controller becomes the owner of an object. */
   | { readonly type: 'adopt' }

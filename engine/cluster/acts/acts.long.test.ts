@@ -58,7 +58,7 @@ describe('workloads', () => {
   test('a rolling update gives the limit that allows each of its moves', () => {
     const run = runAfter(WEB, 'kubectl set image deployment web nginx=nginx:1.28', seconds(30))
     expect(actionsIn(run, 'update', 'add-version', 'scale')).toEqual([
-      { type: 'update' },
+      { type: 'update', edit: { part: 'image', name: 'image', value: 'nginx:1.28' } },
       { type: 'add-version' },
       { type: 'scale', from: 2, to: 1, cause: { type: 'spare', ready: 3, least: 2 } },
       { type: 'scale', from: 1, to: 2, cause: { type: 'room', found: 2, most: 3 } },

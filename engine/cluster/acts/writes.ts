@@ -19,6 +19,7 @@ import {
   scaleCauseOf,
   unlistingCauseOf,
 } from './causes.ts'
+import { editBetween } from './edits.ts'
 import { endpointChanges, hasEndpointFor } from './endpoints.ts'
 
 type WriteAct = Pick<Act, 'action' | 'subject'>
@@ -153,10 +154,10 @@ function writeOf({ before, after }: LoggedChange, actor: Actor, store: Store): W
   if (known) return known
   // An eviction sets this condition just before it deletes the Pod, and the deletion is the act.
   if (isDisruptionTarget(after) && !isDisruptionTarget(before)) return undefined
-  // A user also changes labels and data. Of a controller's other writes, only those of a spec are news, and a node's taints only
-  // repeat its conditions.
+  if (actor.role === 'user') return { type: 'update', edit: editBetween(before, after) }
+  // Of a controller's other writes, only those of a spec are news, and a node's taints only repeat its conditions.
   const hasNewSpec = after.kind !== 'Node' && !jsonEquals(specOf(before), specOf(after))
-  return actor.role === 'user' || hasNewSpec ? { type: 'update' } : undefined
+  return hasNewSpec ? { type: 'update' } : undefined
 }
 
 /** The acts are about the Pods, because a slice is only the list that they are on. */
@@ -184,5 +185,14 @@ export function actsOfWrite(change: LoggedChange, actor: Actor, store: Store): r
   if (BOOKKEEPING.test(change.resource)) return []
   if (object.kind === 'EndpointSlice' && actor.name.startsWith('endpointslice')) return endpointActs(change, store)
   const action = writeOf(change, actor, store)
-  return action ? [{ action, subject: subjectOf(object) }] : []
+  if (!action) return []
+  const subject = subjectOf(object)
+  // One `kubectl apply` can both scale a workload and change its template.
+  const edit = action.type === 'scale' && actor.role === 'user' ? editBetween(change.before!, object) : undefined
+  return edit
+    ? [
+        { action, subject },
+        { action: { type: 'update', edit }, subject },
+      ]
+    : [{ action, subject }]
 }

@@ -1,8 +1,9 @@
 /** After the API server has refused an update as the change of an immutable field, finds out what the new manifest changes in that field. */
+
+import { differingPaths, pathStartsWith } from '../../../api/differing-paths.ts'
 import { type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { compareQuantities, parseQuantity } from '../../../std/quantity.ts'
 import type { FieldDifference, ImmutableFieldCause } from '../../findings/changes/upgrade-rejected-immutable.ts'
-import { differingPaths, pathStartsWith } from '../../load/steps/differences.ts'
 import { type FieldPath, kindOf, pathText } from '../../model/identity.ts'
 import { fieldPath } from '../../model/manifest.ts'
 import { isRejection } from '../apply/apply.ts'

@@ -3,6 +3,7 @@
  * causes. If a manifest has a substitute, the original is still validated by a dry run.
  */
 
+import { differingPaths } from '../../../api/differing-paths.ts'
 import type { KubeObject } from '../../../api/object.ts'
 import type { Job } from '../../../api/types.generated.ts'
 import type { HttpResponse } from '../../../apiserver/http/message.ts'
@@ -10,7 +11,6 @@ import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../../std/json-value.ts'
 import { apiWarningRule } from '../../findings/manifests/api-warning.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { differingPaths } from '../../load/steps/differences.ts'
 import { collectionPath } from '../../model/api-access.ts'
 import { asWritten } from '../../model/as-written.ts'
 import type { DeliveryFailure } from '../../model/delivered.ts'

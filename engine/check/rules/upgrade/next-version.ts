@@ -4,6 +4,7 @@
  * first render shows that something may change.
  */
 
+import { differingPaths } from '../../../api/differing-paths.ts'
 import { POD_TEMPLATE_PATH } from '../../../api/pod-template.ts'
 import type { Job } from '../../../api/types.generated.ts'
 import { lazy } from '../../../std/cache.ts'
@@ -21,7 +22,6 @@ import {
 } from '../../findings/helm/not-upgradable.ts'
 import { apiErrorOf } from '../../findings/manifests/api-errors.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { differingPaths } from '../../load/steps/differences.ts'
 import { helmEventsOf } from '../../load/steps/helm-steps.ts'
 import type { ApiError } from '../../model/api-error.ts'
 import type { Application } from '../../model/application.ts'

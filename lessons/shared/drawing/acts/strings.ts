@@ -6,6 +6,7 @@
 import { pluralOfKind } from '#engine/api/plural-of-kind.ts'
 import type { Action, PodCount, WaitReason } from '#engine/cluster/acts/act.ts'
 import type { DrawingLanguage } from '../descriptions.ts'
+import { editText } from './edit-texts.ts'
 import { REASONS } from './reasons.ts'
 
 type Narrowed<Union, Type> = Union extends { readonly type: infer Own } ? (Type extends Own ? Union : never) : never
@@ -55,7 +56,7 @@ const EN = {
     evict: (what, { cause }) => `${enReason(cause && REASONS.en.evictions[cause])}evicts (deletes) ${what}`,
     'delete-node': (what) => `the instance is gone: deletes ${what}`,
     remove: (what) => `removes the record of ${what}`,
-    update: (what) => `changes ${what}`,
+    update: (what, { edit }) => (edit ? editText('en', what, edit) : `changes ${what}`),
     scale: (what, { from, to, cause }) =>
       cause
         ? `${REASONS.en.scale(cause)}: ${to > from ? 'grows' : 'shrinks'} ${what} to ${to}`
@@ -155,7 +156,7 @@ const ZH_CN: typeof EN = {
     evict: (what, { cause }) => `${zhReason(cause && REASONS['zh-cn'].evictions[cause])}驱逐（删除）${what}`,
     'delete-node': (what) => `实例已不存在：删除 ${what}`,
     remove: (what) => `移除 ${what} 的记录`,
-    update: (what) => `修改 ${what}`,
+    update: (what, { edit }) => (edit ? editText('zh-cn', what, edit) : `修改 ${what}`),
     scale: (what, { from, to, cause }) =>
       cause
         ? `${REASONS['zh-cn'].scale(cause)}：把 ${what} ${to > from ? '增' : '减'}到 ${to}`

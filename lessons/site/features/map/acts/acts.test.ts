@@ -174,3 +174,69 @@ test.each([
 ])('in a pane of %d by %d with the topic %s, the actors are %s', (width, height, topic, expected) => {
   expect(divided({ width, height }, { view: 'applications', topic }).actors).toBe(expected)
 })
+
+describe("the learner's own act", () => {
+  const ownActs = (language, line) =>
+    stepActors(language, presentOf(afterLine(line, 200)))
+      .filter(({ kind }) => kind === 'user')
+      .map(({ status }) => status)
+  const patch = (spec) => `kubectl patch deployment web -p '${JSON.stringify({ spec })}'`
+  const withContainer = (fields) => ({ template: { spec: { containers: [{ name: 'nginx', ...fields }] } } })
+
+  test.each([
+    [
+      'kubectl set image deployment/web nginx=nginx:1.28',
+      'sets the image of Deployment web to nginx:1.28',
+      '把 Deployment web 的镜像设为 nginx:1.28',
+    ],
+    [
+      'kubectl set image deployment/web nginx=registry.example.com/a/long/path/to/shop:2',
+      'sets the image of Deployment web to registry.e…ong/path/to/shop:2',
+      '把 Deployment web 的镜像设为 registry.e…ong/path/to/shop:2',
+    ],
+    [
+      'kubectl label service web app=debug --overwrite',
+      'sets label app=debug on Service web',
+      '给 Service web 设置标签 app=debug',
+    ],
+    ['kubectl label service web app-', 'removes label app from Service web', '移除 Service web 的标签 app'],
+    [
+      'kubectl set resources deployment web --requests=cpu=100',
+      'sets requests.cpu of Deployment web to 100',
+      '把 Deployment web 的 requests.cpu 设为 100',
+    ],
+    ['kubectl set env deployment/web PASSWORD=hunter2', 'changes env of Deployment web', '修改 Deployment web 的 env'],
+    ['kubectl taint node node-1 gpu=yes:NoSchedule', 'changes taints of node-1', '修改 node-1 的 taints'],
+    [
+      'kubectl rollout restart deployment/web',
+      'changes annotations.restartedAt of Deployment web',
+      '修改 Deployment web 的 annotations.restartedAt',
+    ],
+    [
+      patch(withContainer({ readinessProbe: { httpGet: { port: 80 } } })),
+      'changes readinessProbe of Deployment web',
+      '修改 Deployment web 的 readinessProbe',
+    ],
+    [
+      patch({ minReadySeconds: 5, ...withContainer({ image: 'httpd' }) }),
+      'sets the image of Deployment web to httpd, and more',
+      '把 Deployment web 的镜像设为 httpd，另有其他修改',
+    ],
+  ])('says what %s has changed', (line, english, chinese) => {
+    expect([ownActs('en', line), ownActs('zh-cn', line)]).toEqual([[english], [chinese]])
+  })
+
+  test('tells both parts of a write that scales and changes the template', () => {
+    expect(ownActs('en', patch({ replicas: 3, ...withContainer({ image: 'httpd' }) }))).toEqual([
+      'scales Deployment web from 2 to 3',
+      'sets the image of Deployment web to httpd',
+    ])
+  })
+
+  test("names a Secret's key, and never its value", () => {
+    const create = 'kubectl create secret generic db --from-literal=password=old'
+    const line = `${create}; kubectl patch secret db -p '{"stringData":{"password":"hunter2"}}'`
+    expect(ownActs('en', line)).toEqual(['creates Secret db', 'changes data.password of Secret db'])
+    expect(JSON.stringify(presentOf(afterLine(line)).steps)).not.toMatch(new RegExp(`hunter2|${btoa('hunter2')}`))
+  })
+})

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { differingPaths } from './differences.ts'
+import { differingPaths } from './differing-paths.ts'
 
 test.each([
   [1, 1, []],

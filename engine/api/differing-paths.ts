@@ -1,7 +1,7 @@
 /** Finds the fields in which two JSON values differ. */
-import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals, jsonKeysAt } from '../../../std/json-value.ts'
-import { unique } from '../../../std/lists.ts'
-import type { FieldPath } from '../../model/identity.ts'
+import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals, jsonKeysAt } from '../std/json-value.ts'
+import { unique } from '../std/lists.ts'
+import type { FieldPath } from './pod-template.ts'
 
 /** The deepest paths that differ. A list whose length has changed differs as a whole, and a missing map counts as an empty one. */
 export function differingPaths(before: JsonValue | undefined, after: JsonValue | undefined): readonly FieldPath[] {
