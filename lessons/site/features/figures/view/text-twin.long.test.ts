@@ -3,6 +3,7 @@ import { h } from 'preact'
 import { render } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
+import { view as configValues } from '../../pictures/config-values/view.tsx'
 import { DIAGRAM_NAMES } from '../../pictures/names.ts'
 import { figureFileNamed } from '../catalogue.ts'
 import { textIn } from '../file/figure.ts'
@@ -60,4 +61,18 @@ test('it tells the records, their owners, and what each actor says', () => {
 
 test('it leaves out an actor that is hidden', () => {
   expect(twinOf(figureFileNamed('one-container'))).not.toContain('kubelet')
+})
+
+test('the table of values says that a Secret is only encoded, and that no container runs', async () => {
+  await loadPictureData('config-values')
+  const start = startFigure(loadFigure(figureFileNamed('missing-secret')).figure)
+  const textOf = (run) => render(h(configValues.Text as never, { data: frameOf(run).picture.data, language: 'en' }))
+  let run = applyCommand(start, { type: 'press', control: start.figure.buttons[0]!.name })
+  const texts = [textOf(start)]
+  for (let tick = 0; tick < 60; tick++) {
+    run = applyCommand(run, { type: 'tick' })
+    texts.push(textOf(run))
+  }
+  expect(texts[0]).toContain('(no container runs)')
+  expect(texts.at(-1)).toContain('(in base64, not encrypted)')
 })

@@ -21,29 +21,36 @@ const KUBELET_AT = 0.715
 
 export const shortened = (text: string): string => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text)
 
+export const keyText = ({ kind, key, stored }: ConfigValue, language: Language): string =>
+  kind === 'Secret' && stored !== undefined ? STRINGS[language].encoded(key) : key
+
+export const stateText = ({ state, isRunning }: ConfigValue, language: Language): string =>
+  isRunning ? STRINGS[language].states[state] : STRINGS[language].notRunning
+
 const recordId = ({ kind, name }: ConfigValue): string => `${kind} ${name}`
 
 const valueId = (index: number): string => `value ${index}`
 
 function recordCard(source: ConfigValue, values: readonly ConfigValue[], language: Language): Box {
   const own = values.filter((value) => recordId(value) === recordId(source))
-  const lines = distinctBy(own, ({ key }) => key).flatMap(({ key, stored }) => [
-    { text: source.kind === 'Secret' && stored !== undefined ? STRINGS[language].encoded(key) : key },
-    { text: shortened(stored ?? STRINGS[language].notFound), isData: stored !== undefined },
+  const lines = distinctBy(own, ({ key }) => key).flatMap((value) => [
+    { text: keyText(value, language) },
+    { text: shortened(value.stored ?? STRINGS[language].notFound), isData: value.stored !== undefined },
   ])
   const tone = own.some(({ stored }) => stored === undefined) ? 'gone' : 'normal'
   return { id: recordId(source), kind: source.kind, name: recordId(source), tone, lines }
 }
 
-function valueBox({ route, target, seen, state, isRunning }: ConfigValue, index: number, language: Language): Box {
-  const { places, states, updates, notRunning } = STRINGS[language]
+function valueBox(value: ConfigValue, index: number, language: Language): Box {
+  const { route, target, seen, state } = value
+  const { places, updates } = STRINGS[language]
   const way = route === 'envFrom' ? 'env' : route
   return {
     id: valueId(index),
     kind: 'Note',
     caption: places[way],
     name: shortened(seen ?? '–'),
-    status: isRunning ? states[state] : notRunning,
+    status: stateText(value, language),
     tone: TONES[state],
     lines: [{ text: target }, { text: updates[way], wraps: true }],
   }

@@ -4,7 +4,7 @@ import { Table } from '#shared/table.ts'
 import type { PictureView, ViewProps } from '../picture.ts'
 import { podStateText } from '../pod-state-text.ts'
 import type { ConfigValues } from './data.ts'
-import { configDrawing, shortened } from './drawing.ts'
+import { configDrawing, keyText, shortened, stateText } from './drawing.ts'
 import { STRINGS } from './strings.ts'
 import '../pictures.css'
 
@@ -22,11 +22,11 @@ const Graphic = (props: ViewProps<ConfigValues>) => (
 function Text({ data, language }: ViewProps<ConfigValues>) {
   const strings = STRINGS[language]
   const rows = data.values.map((value) => [
-    `${value.kind} ${value.name} ${value.key}`,
+    `${value.kind} ${value.name} ${keyText(value, language)}`,
     shortened(value.stored ?? strings.notFound),
     value.route,
     value.target,
-    `${shortened(value.seen ?? '')} (${strings.states[value.state]})`,
+    `${shortened(value.seen ?? '')} (${stateText(value, language)})`,
   ])
   return (
     <>
