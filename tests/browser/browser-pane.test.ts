@@ -26,9 +26,9 @@ async function openWith(path: string, ...commands: readonly string[]) {
   const opened = await site.open(path, { width: 1440, height: 900 })
   await waitForPrompt(opened.page)
   await clickTerminal(opened.page)
-  await opened.page.keyboard.insertText([...commands, 'clear', 'echo http://web/ is ready'].join('; '))
+  await opened.page.keyboard.insertText([...commands, 'clear', 'echo see http://web/'].join('; '))
   await opened.page.keyboard.press('Enter')
-  await waitForOutput(opened.page, /^http:\/\/web\/ is ready/)
+  await waitForOutput(opened.page, /^see http:\/\/web\//)
   await openPane(opened.page, path.startsWith('/zh-cn') ? '浏览器' : 'Browser')
   return {
     ...opened,
@@ -79,13 +79,13 @@ test('a Service opens by keyboard, names its Pods, and explains a failure', asyn
 
   await page.locator('.tabs > button').first().click()
   await pane.waitFor({ state: 'detached' })
-  // The terminal's first line begins with the URL.
+  // The URL is the second word of the terminal's first line, because a click on the first column would follow it.
   const { x, y } = (await page.locator('.screen.active .xterm-screen').boundingBox())!
   // xterm.js looks for links only when the pointer enters another line.
-  await page.mouse.move(x + 30, y + 45)
-  await page.mouse.move(x + 30, y + 8, { steps: 3 })
+  await page.mouse.move(x + 60, y + 45)
+  await page.mouse.move(x + 60, y + 8, { steps: 3 })
   await page.locator('.screen.active .xterm-cursor-pointer').waitFor({ state: 'attached' })
-  await page.mouse.click(x + 30, y + 8)
+  await page.mouse.click(x + 60, y + 8)
   await pane.getByText('ERR_CONNECTION_REFUSED').waitFor()
   expect(complaints).toEqual([])
 })

@@ -5,7 +5,15 @@ import { isFailedDownload, messageOf } from '../platform/failures.ts'
 import { storedNames, watchOtherTabs } from '../platform/storage.ts'
 import { sendCommand, startClusterWorker, stopClusterWorker } from './cluster-worker.ts'
 import { reportHelpUses, sendHelpSettings } from './help.ts'
-import type { ClusterEvents, Frame, ScoredSession, StageOrigin, WorkerCommand } from './messages.ts'
+import type {
+  ClusterEvents,
+  Frame,
+  ScoredSession,
+  StageOrigin,
+  TerminalFrame,
+  TerminalName,
+  WorkerCommand,
+} from './messages.ts'
 import { lastSession } from './recording.ts'
 import { openSlot, type SessionSlot, sessionName } from './saved-session.ts'
 import { getState, resetState, setState } from './state.ts'
@@ -57,6 +65,10 @@ function saveSession(session: ReplayRecording): void {
   if (session.actions.length !== linkedActions) keepLastState()
 }
 
+function printOutput(terminal: TerminalName, { printed, prompt }: TerminalFrame): void {
+  if (printed) print(terminal, printed.pieces, printed.replacesOutput, prompt)
+}
+
 function onFrame(frame: Frame): void {
   if (frame.shared && stage) {
     // A fresh cluster may stand in for a saved session that could not be opened, which is kept until the user acts.
@@ -66,8 +78,8 @@ function onFrame(frame: Frame): void {
     const { preset } = stage.origin
     if (getState().preset === undefined) setState({ isOutdated: isScene(preset) && frame.shared.preset !== preset })
   }
-  if (frame.printed) print('main', frame.printed.pieces, frame.printed.replacesOutput)
-  if (frame.second.printed) print('second', frame.second.printed.pieces, frame.second.printed.replacesOutput)
+  printOutput('main', frame)
+  printOutput('second', frame.second)
   reportHelpUses(getState().frame, frame)
   setState({
     frame,

@@ -3,15 +3,16 @@ import { emitter } from '../platform/emitter.ts'
 import type { OutputChunk, TerminalName } from './messages.ts'
 import { showPane } from './panes.ts'
 
-type Printed = [pieces: readonly OutputChunk[], shouldClear: boolean]
+/** `prompt` is the one that follows the output. Without it, the terminal keeps its prompt. */
+type Printed = [pieces: readonly OutputChunk[], shouldClear: boolean, prompt?: string | undefined]
 
 /** The output so far, for a terminal that mounts later. */
 const printed: Record<TerminalName, readonly OutputChunk[]> = { main: [], second: [] }
 const printing = { main: emitter<Printed>(), second: emitter<Printed>() }
 
-export function print(terminal: TerminalName, pieces: readonly OutputChunk[], shouldClear: boolean): void {
+export function print(terminal: TerminalName, ...[pieces, shouldClear, prompt]: Printed): void {
   printed[terminal] = shouldClear ? pieces : [...printed[terminal], ...pieces]
-  printing[terminal].emit(pieces, shouldClear)
+  printing[terminal].emit(pieces, shouldClear, prompt)
 }
 
 export function onPrinted(terminal: TerminalName, listener: (...printed: Printed) => void): () => void {

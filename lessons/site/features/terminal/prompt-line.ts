@@ -220,8 +220,17 @@ export function handleInput(promptLine: PromptLine, data: string): void {
   else onText(promptLine, input.text)
 }
 
-/** Prints above the prompt. `shouldClear` clears the screen first. */
-export function print(promptLine: PromptLine, pieces: readonly OutputChunk[], shouldClear: boolean): void {
+/**
+ * Prints above the prompt. `shouldClear` clears the screen first. A new prompt goes into the same write as the output, because
+ * xterm.js may put off a second write, and a command that still runs would meanwhile seem to have ended.
+ */
+export function print(
+  promptLine: PromptLine,
+  pieces: readonly OutputChunk[],
+  shouldClear: boolean,
+  prompt: string = promptLine.prompt,
+): void {
+  promptLine.prompt = prompt
   const start = shouldClear ? CLEAR_SCREEN : erase(promptLine)
   if (shouldClear) promptLine.openText = ''
   promptLine.rowsAbove = 0

@@ -25,7 +25,7 @@ import {
 import { newTypeAhead } from './type-ahead.ts'
 
 export interface TerminalScreen {
-  readonly print: (pieces: readonly OutputChunk[], shouldClear: boolean) => void
+  readonly print: (pieces: readonly OutputChunk[], shouldClear: boolean, prompt?: string) => void
   readonly setPrompt: (prompt: string) => void
   /** Puts a command at the prompt without running it. */
   readonly propose: (command: string) => void
@@ -169,9 +169,9 @@ export function openTerminal(element: HTMLElement, name: TerminalName, host: Ter
   onKeylessInput(terminal.textarea!, (text) => terminal.input(text))
   const observer = fitTo(element, promptLine)
   return {
-    print: (pieces, shouldClear) => {
+    print: (pieces, shouldClear, prompt) => {
       if (pieces.some(({ stream }) => stream === 'typed')) element.scrollLeft = 0
-      print(promptLine, pieces, shouldClear)
+      print(promptLine, pieces, shouldClear, prompt)
     },
     setPrompt: (prompt) => setPrompt(promptLine, prompt),
     propose: (command) => {
