@@ -2,7 +2,7 @@
  * The messages between the figures of a page and their worker. Each command gets exactly one reply. A frame has no
  * translated text, so both languages share it.
  */
-import type { PodCount } from '#engine/cluster/acts/act.ts'
+import type { PodCount, Subject } from '#engine/cluster/acts/act.ts'
 import type { Component } from '#engine/cluster/control-plane/state.ts'
 import type { ReplayRecording } from '#engine/cluster/history.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -162,6 +162,13 @@ export interface FrameRecord {
 /** For each area of the board, the names of its Pods from left to right. Null is a place that a Pod has left. */
 export type PodPlaces = Readonly<Record<string, readonly (string | null)[]>>
 
+export type ReplicaSetAge = 'only' | 'new' | 'old'
+
+/** In a step, a ReplicaSet has the age that it had at that moment, because a rollback makes the old one the new one. */
+export interface FrameSubject extends Subject {
+  readonly age?: ReplicaSetAge | undefined
+}
+
 /** What the entries of `show.actors` are doing. */
 export interface FrameActivity extends Activity {
   /** The time of the reader's last input, or of the start. */
@@ -169,7 +176,7 @@ export interface FrameActivity extends Activity {
   /** The short names of all Pods so far, by their real ones. A step can mention a Pod that is gone. */
   readonly podNames: Readonly<Record<string, string>>
   /** By name. The new one has the highest revision. Empty if they have several owners, because then they need their names. */
-  readonly replicaSetAges: Readonly<Record<string, 'only' | 'new' | 'old'>>
+  readonly replicaSetAges: Readonly<Record<string, ReplicaSetAge>>
 }
 
 export interface FrameNode {

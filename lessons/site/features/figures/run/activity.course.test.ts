@@ -6,6 +6,7 @@ import { nodeAreaId } from '../board-ids.ts'
 import { figureFileNamed } from '../catalogue.ts'
 import { playClaim } from '../claims.ts'
 import type { Claim, Figure } from '../file/figure.ts'
+import { readFigure } from '../file/read.ts'
 import { loadFigure } from '../load.ts'
 import { messagesIn } from '../messages.ts'
 import type { Frame } from '../protocol.ts'
@@ -127,4 +128,33 @@ test('after a rollback, the earlier ReplicaSet is the new one', () => {
   const [first, second] = Object.keys(released)
   expect(released).toEqual({ [first!]: 'old', [second!]: 'new' })
   expect(agesAfter({ press: 'release' }, 'finish', { press: 'release' })).toEqual({ [first!]: 'new', [second!]: 'old' })
+})
+
+function figureWith(fields: object): Figure {
+  const result = readFigure(JSON.stringify({ apiVersion: 'kubefold/v1', kind: 'Figure', title: 'Test', ...fields }))
+  if (typeof result === 'string') throw new Error(result)
+  return result.figure
+}
+
+const CREATE_WEB = 'kubectl create deployment web --image=nginx:1.27'
+
+test('a rollback does not rename the ReplicaSets of earlier steps', () => {
+  const steps = [
+    'kubectl set image deployment/web nginx=nginx:1.28',
+    'kubectl rollout status deployment/web',
+    'kubectl rollout undo deployment/web',
+  ]
+  const figure = figureWith({
+    prepare: [CREATE_WEB],
+    duration: '30s',
+    buttons: [{ name: 'release', label: 'Release', steps }],
+    show: { actors: ['deployment-controller'] },
+  })
+  const { frames } = playClaim(figure, { says: '', steps: [{ press: 'release' }, 'finish'] })
+  expect(messagesIn(figure, frames.slice(-1)).map((message) => message.split(': ').at(-1))).toEqual([
+    'creates the new ReplicaSet',
+    'shrinks the old ReplicaSet to 0',
+    'grows the new ReplicaSet to 1',
+    'shrinks the old ReplicaSet to 0',
+  ])
 })

@@ -10,10 +10,10 @@ import { unique } from '#engine/std/lists.ts'
 import { sortedEntries, sortedKeys } from '#engine/std/sorted.ts'
 import { CAST, castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
 import { ACT_MILLIS } from '#shared/drawing/acts/playback.ts'
-import { stepsIn } from '#shared/drawing/acts/steps.ts'
+import { type StepInRun, stepsIn } from '#shared/drawing/acts/steps.ts'
 import type { ActivityType } from '#shared/drawing/acts/strings.ts'
 import { unmetConditions } from '../file/conditions.ts'
-import { type FrameActivity, TICK_MILLIS } from '../protocol.ts'
+import { type FrameActivity, type FrameSubject, TICK_MILLIS } from '../protocol.ts'
 import { arriveAt } from './arrival.ts'
 import { measuresOf } from './measures.ts'
 import { shownPods } from './objects.ts'
@@ -41,6 +41,16 @@ function showsSubject({ figure, podNames }: FigureRun, world: World, { kind, key
   return !key.includes('/') || key.startsWith('default/')
 }
 
+/** Only the world after a step has a ReplicaSet that the step creates. */
+function actsWithAges({ acts, before, after }: StepInRun): readonly Act[] {
+  if (acts[0]!.subject.kind !== 'ReplicaSet') return acts
+  const ages = { ...replicaSetAges(after), ...replicaSetAges(before) }
+  return acts.map((act) => {
+    const subject: FrameSubject = { ...act.subject, age: ages[act.subject.key.replace(/^default\//, '')] }
+    return { ...act, subject }
+  })
+}
+
 /** A moment shows whether the clients would get an answer just then. Those requests are neither drawn nor counted. */
 const withPresentClients = (moment: FigureRun): FigureRun => ({ ...moment, clients: sendRequests(moment).clients })
 
@@ -61,9 +71,9 @@ export function withSteps(run: FigureRun, history: History, showsCause = false):
     latest = arriveAt(latest, { ...history, world: steps[0]?.before ?? history.world })
     moments.push({ ...latest, upcoming: steps[0]?.acts })
   }
-  for (const { number, acts, after } of steps) {
-    const recent = [...latest.steps, { number, acts }].slice(-MAX_STEPS)
-    latest = arriveAt({ ...latest, steps: recent, ticksSinceStep: 0 }, { ...history, world: after })
+  for (const step of steps) {
+    const recent = [...latest.steps, { number: step.number, acts: actsWithAges(step) }].slice(-MAX_STEPS)
+    latest = arriveAt({ ...latest, steps: recent, ticksSinceStep: 0 }, { ...history, world: step.after })
     moments.push(latest)
   }
   const played = moments.slice(-MAX_MOMENTS).map(withPresentClients)

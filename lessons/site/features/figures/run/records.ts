@@ -8,7 +8,7 @@ import { listObjects } from '#engine/etcd/store.ts'
 import { isPodActive, isPodReady } from '#engine/kinds/core/pod/pod-state.ts'
 import { unique } from '#engine/std/lists.ts'
 import type { RecordResource } from '../file/figure.ts'
-import type { FrameActivity, FrameRecord } from '../protocol.ts'
+import type { FrameActivity, FrameRecord, ReplicaSetAge } from '../protocol.ts'
 import { toneOf, versionOf } from './details.ts'
 import type { FigureRun } from './state.ts'
 
@@ -73,7 +73,7 @@ export function replicaSetAges(world: World): FrameActivity['replicaSetAges'] {
   const replicaSets = objectsIn(world, 'replicasets.apps')
   const owners = unique(replicaSets.map((one) => (controllerOf(one) ?? one.metadata).uid))
   if (owners.length > 1) return {}
-  const ageOf = (replicaSet: KubeObject): 'only' | 'new' | 'old' => {
+  const ageOf = (replicaSet: KubeObject): ReplicaSetAge => {
     if (replicaSets.length === 1) return 'only'
     return replicaSets.some((other) => revisionOf(other) > revisionOf(replicaSet)) ? 'old' : 'new'
   }

@@ -5,7 +5,7 @@ import { type DrawnActor, drawnActor, type ShownActor } from '#shared/drawing/ac
 import { cardId, nodeAreaId, PENDING_AREA, SERVICE_ID } from '../board-ids.ts'
 import { unmetConditions } from '../file/conditions.ts'
 import { isDivided, showsRecordsOf } from '../file/figure.ts'
-import type { FrameActivity } from '../protocol.ts'
+import type { FrameActivity, FrameSubject } from '../protocol.ts'
 import { recordName } from './record-cards.ts'
 import type { FrameProps } from './wording.ts'
 
@@ -13,14 +13,14 @@ export type FigureActor = ShownActor & DrawnActor
 
 const nameIn = ({ key }: Subject): string => key.slice(key.indexOf('/') + 1)
 
-function nameOf({ frame, strings }: FrameProps, activity: FrameActivity, subject: Subject): string {
+function nameOf({ frame, strings }: FrameProps, activity: FrameActivity, subject: FrameSubject): string {
   const name = nameIn(subject)
   if (subject.kind === 'Pod') return activity.podNames[name] ?? name
   if (subject.kind === 'Node') return name
   if (subject.kind === 'PersistentVolumeClaim') return `PVC ${name}`
   // A provisioner names a volume after the UID of its claim.
   if (subject.kind === 'PersistentVolume' && name.startsWith('pvc-')) return strings.volumeName
-  const age = subject.kind === 'ReplicaSet' ? activity.replicaSetAges[name] : undefined
+  const age = subject.kind === 'ReplicaSet' ? (subject.age ?? activity.replicaSetAges[name]) : undefined
   if (age) return strings.replicaSets[age]
   const record = frame.records.find((one) => one.kind === subject.kind && one.name === name)
   return record ? recordName(record) : `${subject.kind} ${name}`
