@@ -157,6 +157,8 @@ export interface Act {
   readonly actor: Actor
   readonly action: Action
   readonly subject: Subject
+  /** The Service whose endpoints the Pod joins or leaves. */
+  readonly service?: Key
 }
 
 export type WaitReason =

@@ -1,7 +1,7 @@
 /** Says what a write to the API server means. Routine writes, such as Events, Leases and most statuses, mean nothing. */
 import { controllerOf, isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { Job, PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
-import { SELECTED_NODE_ANNOTATION } from '../../api/well-known-names.ts'
+import { SELECTED_NODE_ANNOTATION, SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
 import { isFinishedJob, isTrue } from '../../controllers/job/job.ts'
 import type { ReplicaSet as StoredReplicaSet } from '../../controllers/replicaset/replicaset.ts'
 import { getObject, type LoggedChange, listObjects, type Store } from '../../etcd/store.ts'
@@ -22,7 +22,7 @@ import {
 import { editBetween } from './edits.ts'
 import { endpointChanges, hasEndpointFor } from './endpoints.ts'
 
-type WriteAct = Pick<Act, 'action' | 'subject'>
+type WriteAct = Pick<Act, 'action' | 'subject' | 'service'>
 
 /** Kubernetes keeps these for itself. */
 const BOOKKEEPING = /^(events$|leases\.|endpoints$|ipaddresses\.|controllerrevisions\.)/
@@ -176,7 +176,9 @@ function endpointActs({ before, after }: LoggedChange, store: Store): readonly W
       subject: { kind: 'Pod', key },
     }),
   )
-  return [...unlisted, ...listed]
+  const { namespace, labels } = (after ?? before)!.metadata
+  const service = keyFor(namespace, labels?.[SERVICE_NAME_LABEL] ?? '')
+  return [...unlisted, ...listed].map((act) => ({ ...act, service }))
 }
 
 /** `store` is the store before the write. */

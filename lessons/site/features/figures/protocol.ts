@@ -149,7 +149,7 @@ export interface FrameRecord {
   readonly version?: string
   /** For a workload: the names of the Pods that it counts. */
   readonly pods?: readonly string[]
-  /** For a ReplicaSet: the name of its Deployment. */
+  /** For a ReplicaSet: the name of its Deployment. For an EndpointSlice: that of its Service. */
   readonly owner?: string | undefined
   /** For an EndpointSlice: the port of its endpoints. */
   readonly port?: number | undefined

@@ -10,6 +10,8 @@ import { readFigure } from '../file/read.ts'
 import { loadFigure } from '../load.ts'
 import { messagesIn } from '../messages.ts'
 import type { Frame } from '../protocol.ts'
+import { cardsOf } from '../view/record-cards.ts'
+import { FIGURE_STRINGS } from '../view/strings.ts'
 import { applyCommand, startFigure } from './commands.ts'
 import { frameOf } from './frame.ts'
 import { measuresOf } from './measures.ts'
@@ -157,4 +159,17 @@ test('a rollback does not rename the ReplicaSets of earlier steps', () => {
     'grows the new ReplicaSet to 1',
     'shrinks the old ReplicaSet to 0',
   ])
+})
+
+test('only the EndpointSlice of the Service that has changed is marked as out of date', () => {
+  const expose = 'kubectl expose deployment web --port=80'
+  const figure = figureWith({
+    prepare: [CREATE_WEB, expose, `${expose} --name=shop`],
+    buttons: [{ name: 'break', label: 'Break', steps: ['kubectl set selector service shop app=none'] }],
+    show: { actors: ['endpointslice-controller'], records: ['endpointslices'] },
+  })
+  const frame = frameOf(applyCommand(startFigure(figure), { type: 'press', control: 'break' })).moments![0]!
+  const props = { figure, frame, language: 'en', strings: FIGURE_STRINGS.en, translate: String } as const
+  const marked = cardsOf(props, 'endpointslices').filter((card) => card?.tone === 'warning')
+  expect(marked).toMatchObject([{ fullName: expect.stringMatching(/^shop-/) }])
 })

@@ -61,6 +61,7 @@ function recordsOf(run: FigureRun, resource: RecordResource): readonly FrameReco
       resource,
       kind: slice.kind,
       name: slice.metadata.name,
+      owner: controllerOf(slice)!.name,
       port: (slice as EndpointSlice).ports?.[0]?.port,
       readyPods: readyPodsIn(slice).map((key) => key.replace('default/', '')),
     }))

@@ -1,12 +1,13 @@
 /** Translates a figure's frame to the shared drawing. Its height depends only on the figure's file, so the page never shifts. */
 import { CAST } from '#shared/drawing/acts/cast.ts'
+import { hasOutdatedEndpoints } from '#shared/drawing/acts/outdated-endpoints.ts'
 import type { Area, Box, Drawing, Grid, Link, Rows } from '#shared/drawing/model.ts'
 import { clientId, groupAreaId, nodeAreaId, PENDING_AREA, SERVICE_ID } from '../board-ids.ts'
 import { isDivided, serviceNameOf, showsBoard, showsRecordsOf } from '../file/figure.ts'
 import type { FrameNode } from '../protocol.ts'
 import { componentBox, detailLines, isClaim, memberBox, objectBox, objectId, podBox, podsIn } from './boxes.ts'
 import { type FigureActor, figureActors } from './figure-actors.ts'
-import { hasOutdatedEndpoints, ownerLinks, recordRow } from './record-cards.ts'
+import { ownerLinks, recordRow } from './record-cards.ts'
 import {
   clientName,
   type FrameProps,
@@ -55,7 +56,7 @@ function serviceRow(props: FrameProps): readonly Box[] {
   const lines = caller < 0 ? [] : [{ text: props.frame.clients[caller]!.address }]
   const box = { id: SERVICE_ID, kind: 'Service', name: `Service ${name}`, status: serviceStateText(props), lines }
   if (!serviceExists(props)) return [{ ...box, tone: 'gone' }]
-  if (hasOutdatedEndpoints(props.frame)) return [{ ...box, tone: 'warning' }]
+  if (hasOutdatedEndpoints(`default/${name}`, props.frame.activity?.upcoming)) return [{ ...box, tone: 'warning' }]
   return [{ ...box, tone: props.frame.measures.endpoints === 0 ? 'bad' : 'normal' }]
 }
 

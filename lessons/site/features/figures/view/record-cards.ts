@@ -1,4 +1,5 @@
 /** The cards of `show.records`. A card says what the API server holds, and is marked if that is no longer true. */
+import { hasOutdatedEndpoints } from '#shared/drawing/acts/outdated-endpoints.ts'
 import type { Area, Box, Link } from '#shared/drawing/model.ts'
 import { POD_TONES } from '#shared/drawing/pod-states.ts'
 import { cardId, RECORDS_AREA } from '../board-ids.ts'
@@ -72,21 +73,19 @@ function countText({ strings }: FrameProps, kind: string, count: NonNullable<Fra
 export const shortNamesOf = ({ pods }: Frame, names: readonly string[] = []): readonly string[] =>
   pods.filter(({ name }) => names.includes(name)).map(({ shortName }) => shortName)
 
-/** The reader has changed something, and the list of the Service's Pods has not followed yet. */
-export const hasOutdatedEndpoints = ({ activity }: Frame): boolean =>
-  activity?.upcoming?.some(({ action }) => action.type === 'list-endpoint' || action.type === 'unlist-endpoint') ??
-  false
-
 function recordCard(props: FrameProps, record: FrameRecord): Box {
   const { figure, frame, strings } = props
-  const { resource, kind, name, count, readyPods, tone } = record
+  const { resource, kind, name, count, readyPods, owner, tone } = record
+  const isBehind = count
+    ? count.found < count.wanted
+    : hasOutdatedEndpoints(`default/${owner}`, frame.activity?.upcoming)
   return {
     id: cardId(kind, name),
     kind,
     name: recordName(record),
     fullName: name,
     status: count ? countText(props, kind, count) : strings.lists(shortNamesOf(frame, readyPods)),
-    tone: (count ? count.found < count.wanted : hasOutdatedEndpoints(frame)) ? 'warning' : 'normal',
+    tone: isBehind ? 'warning' : 'normal',
     lines: hasDetailLine(figure, resource) ? [{ text: detailText(props, record) }] : [],
     colour: tone,
   }

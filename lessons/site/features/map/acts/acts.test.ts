@@ -69,6 +69,13 @@ describe('the steps after a command', () => {
     expect(isFailing('kubectl expose deployment web --name=shop --port=80 --selector=app=none')).toBe(true)
   })
 
+  test('excuse only the Service whose Pods are about to be listed', () => {
+    const expose = 'kubectl expose deployment web --port=80'
+    const [{ objects }] = scenesOf(afterLine(`${expose} --name=shop; ${expose} --name=typo --selector=app=none`))
+    const failing = objects.scene.services.filter(({ isUnhealthy }) => isUnhealthy)
+    expect(failing.map(({ name }) => name)).toEqual(['typo'])
+  })
+
   test('tell a drain as a cordon and evictions', () => {
     expect(said(stepActors('en', presentOf(afterLine('kubectl drain node-1')))).slice(0, 2)).toEqual([
       'Your command: cordons node-1: it gets no new Pods',

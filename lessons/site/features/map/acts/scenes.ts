@@ -8,6 +8,7 @@ import type { World } from '#engine/cluster/world.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import { castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
 import { IMMEDIATE } from '#shared/drawing/acts/group-acts.ts'
+import { hasOutdatedEndpoints } from '#shared/drawing/acts/outdated-endpoints.ts'
 import { type ActStep, type StepInRun, stepsIn } from '#shared/drawing/acts/steps.ts'
 import type { ActivityType } from '#shared/drawing/acts/strings.ts'
 import { lastInputOf } from '../../../session/worker/last-input.ts'
@@ -63,12 +64,15 @@ function stepCountsToPlay(steps: readonly StepInRun[]): readonly number[] {
   return [...steps.slice(1, MAX_SCENES).map((_, index) => index + 1), last]
 }
 
-/** A Service that has just been written has no endpoints until the next step lists them, and that is no failure. */
-function withoutPassingFailure(objects: MapObjects, [step, next]: readonly ActStep[]): MapObjects {
-  if (!step || next?.acts[0]?.action.type !== 'list-endpoint') return objects
-  const isWritten = (key: string): boolean =>
-    step.acts.some(({ subject }) => subject.kind === 'Service' && subject.key === key)
-  const services = objects.scene.services.map((one) => (isWritten(one.key) ? { ...one, isUnhealthy: false } : one))
+/** The objects of a scene, in which a Service that is about to get its endpoints is not failing. */
+function objectsAt(world: World, topic: Topic | undefined, laterSteps: readonly ActStep[]): MapObjects {
+  const objects = mapObjectsOf(world, topic)
+  const upcoming = laterSteps.flatMap(({ acts }) => acts).filter(({ at }) => at - world.now <= IMMEDIATE)
+  const services = objects.scene.services.map((one) =>
+    hasOutdatedEndpoints(one.key, upcoming) && !one.endpoints.some(({ ready }) => ready)
+      ? { ...one, isUnhealthy: false }
+      : one,
+  )
   return { ...objects, scene: { ...objects.scene, services } }
 }
 
@@ -90,7 +94,7 @@ export function nextScenes(session: Session, { topic, known, plays }: SceneReque
   )
 
   const sceneOf = (world: World, count: number, isActing: boolean): MapScene => ({
-    objects: withoutPassingFailure(mapObjectsOf(world, topic), isActing ? steps.slice(count - 1, count + 1) : []),
+    objects: objectsAt(world, topic, steps.slice(count)),
     activity: {
       input,
       now: isActing ? steps[count - 1]!.acts.at(-1)!.at : world.now,
