@@ -2,6 +2,7 @@
 import type { Pod } from '#engine/api/types.generated.ts'
 import { failuresOf, failureThresholdOf } from '#engine/cluster/acts/kubelet-actions.ts'
 import { stoppingWaits } from '#engine/cluster/acts/kubelet-waits.ts'
+import { programsPart } from '#engine/cluster/traffic/graph/listeners.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { uidOnMachine } from '#engine/kinds/core/pod/pod-state.ts'
 import { recordIn } from '#engine/node/kubelet/compact-pod.ts'
@@ -57,10 +58,11 @@ const listeningPortsOf = (world: World, pod: Pod): readonly number[] =>
 /** The ports on which a Pod listens, or else how far its first container has come with its start-up. */
 export function portsDetail(world: World, pod: Pod): string | Loading {
   const ports = listeningPortsOf(world, pod).join(', ')
-  const { name } = pod.spec.containers[0]!
-  const container = recordOf(world, pod)?.runtime.containers.find((one) => one.name === name)
+  const spec = pod.spec.containers[0]!
+  const container = recordOf(world, pod)?.runtime.containers.find(({ name }) => name === spec.name)
   if (ports !== '' || container?.state !== 'running') return ports
-  const startup = container.standIn?.rule?.startup ?? 0
+  const rule = container.standIn?.rule
+  const startup = rule ? programsPart().startupTime(rule, spec) : 0
   const elapsed = world.now - container.startedAt
   return elapsed < startup ? { elapsed, startup } : ports
 }
