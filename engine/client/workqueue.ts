@@ -80,10 +80,13 @@ export function finishKey(queue: WorkQueue, key: Key): WorkQueue {
 const BASE_DELAY: Millis = 5
 const MAX_DELAY: Millis = 1_000_000
 
-/** Counts a failure and returns the exponential backoff: 5 ms, 10 ms, 20 ms … 1,000 s. */
+/** The exponential backoff after this many consecutive failures: 5 ms, 10 ms, 20 ms … 1,000 s. */
+export const backoffAfter = (failures: number): Millis => Math.min(BASE_DELAY * 2 ** (failures - 1), MAX_DELAY)
+
+/** Counts a failure and returns the backoff. */
 export function failKey(queue: WorkQueue, key: Key): readonly [WorkQueue, Millis] {
   const failed = getSorted(queue.failures, key) ?? 0
-  const delay = Math.min(BASE_DELAY * 2 ** failed, MAX_DELAY)
+  const delay = backoffAfter(failed + 1)
   return [{ ...queue, failures: setSorted(queue.failures, key, failed + 1) }, delay]
 }
 

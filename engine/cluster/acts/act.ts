@@ -181,6 +181,8 @@ export type WaitReason =
   | { readonly type: 'volume-sync' }
   /** For the next attempt to mount a volume, or to set the variables of a container. */
   | { readonly type: 'mount-retry' | 'config-retry' }
+  /** For the next attempt to create a Pod that the API server has refused. */
+  | { readonly type: 'create-retry' }
   /** For the end of an autoscaler's stabilization window, after which it scales down. */
   | { readonly type: 'stabilization' }
   /** For the first sync of a new autoscaler. Later ones are routine. */

@@ -1,6 +1,7 @@
 /** Lists what the parts of Kubernetes are waiting for. Each wait is read from the state on which its actor will act. */
 import { isDeleting, keyFor } from '../../api/object.ts'
-import type { CronJob, HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
+import type { CronJob, HorizontalPodAutoscaler, Pod, ReplicaSet } from '../../api/types.generated.ts'
+import { backoffAfter } from '../../client/workqueue.ts'
 import { nextTime } from '../../controllers/cronjob/next-time.ts'
 import { NODE_MONITOR_GRACE_PERIOD, type ObservedNode } from '../../controllers/nodelifecycle/controller.ts'
 import type { ScalingHistory } from '../../controllers/podautoscaler/behavior.ts'
@@ -17,7 +18,7 @@ import { controllerNamed, KUBE_PROXY, kubeletOn, NO_DEADLINE, SCHEDULER, subject
 import { isUnschedulable, obstacleOf } from './causes.ts'
 import { ruleChangesBetween, storeSeenByProxy } from './endpoints.ts'
 import { kubeletWaits } from './kubelet-waits.ts'
-import { isSilent } from './writes.ts'
+import { creationFailureOf, isSilent } from './writes.ts'
 
 /** What a controller remembers about each key. */
 function savedStatesOf<State>(world: World, controller: string): readonly (readonly [string, State])[] {
@@ -53,6 +54,19 @@ function tolerationWaits(world: World): readonly Wait[] {
     const pod = getObject(storeOf(world), 'pods', key)
     if (isEvicted || !pod || isDeleting(pod)) return []
     return { actor, reason: { type: 'toleration' }, subject: subjectOf(pod), since, until: evictAt }
+  })
+}
+
+/** The controller's work queue retries a ReplicaSet whose Pod was refused, and waits twice as long each time. */
+function creationRetryWaits(world: World): readonly Wait[] {
+  const actor = controllerNamed('replicaset-controller')
+  const state = getSorted(world.controllers, actor.name)
+  if (!state?.retryAt) return []
+  return sortedEntries(state.retryAt).flatMap(([key, until]) => {
+    const replicaSet = getObject(storeOf(world), 'replicasets.apps', key)
+    if (!replicaSet || !creationFailureOf(replicaSet as ReplicaSet)) return []
+    const since = until - backoffAfter(getSorted(state.queue.failures, key) ?? 1)
+    return { actor, reason: { type: 'create-retry' }, subject: subjectOf(replicaSet), since, until }
   })
 }
 
@@ -141,6 +155,7 @@ export const waitsOf = (world: World): readonly Wait[] =>
   [
     ...heartbeatWaits(world),
     ...tolerationWaits(world),
+    ...creationRetryWaits(world),
     ...stabilizationWaits(world),
     ...firstCheckWaits(world),
     ...scheduleWaits(world),

@@ -102,7 +102,7 @@ function scaleWrite(before: KubeObject, after: KubeObject): Write | undefined {
   return typeof from === 'number' && typeof to === 'number' && from !== to ? { type: 'scale', from, to } : undefined
 }
 
-const creationFailureOf = ({ status }: ReplicaSet): { readonly message?: string } | undefined =>
+export const creationFailureOf = ({ status }: ReplicaSet): { readonly message?: string } | undefined =>
   status?.conditions?.find(({ type, reason }) => type === 'ReplicaFailure' && reason === 'FailedCreate')
 
 function replicaSetWrite(before: ReplicaSet, after: ReplicaSet, actor: Actor, store: Store): Write | undefined {

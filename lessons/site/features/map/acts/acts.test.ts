@@ -247,3 +247,16 @@ describe("the learner's own act", () => {
     expect(JSON.stringify(presentOf(afterLine(line)).steps)).not.toMatch(new RegExp(`hunter2|${btoa('hunter2')}`))
   })
 })
+
+test('a controller whose Pod was refused counts down to the attempt that then succeeds', () => {
+  const refused = afterLine(SCALE, 12_000, afterLine('kubectl create quota small --hard=pods=2'))
+  const activity = presentOf(refused)
+  expect(said(waitingActors('en', activity))).toEqual([
+    expect.stringMatching(/^ReplicaSet controller: its Pod was refused, tries again in \d+ s$/),
+  ])
+  const { steps, waits } = presentOf(afterLine('kubectl delete quota small', 30_000, refused))
+  const creation = steps.flatMap(({ acts }) => acts).find(({ action }) => action.type === 'create')
+  expect(creation.at - activity.waits[0].until).toBeGreaterThanOrEqual(0)
+  expect(creation.at - activity.waits[0].until).toBeLessThan(100)
+  expect(waits).toEqual([])
+})
