@@ -8,7 +8,7 @@ import { prefersReducedMotion } from '#shared/reduced-motion.ts'
 import type { Language } from '../../../platform/language.ts'
 import { useUiState } from '../../../session/use-ui-state.ts'
 import { MAP_STRINGS } from '../strings.ts'
-import { actorContextOf, castOf, stepActors, waitingActors } from './actors.ts'
+import { actorContextOf, castOf, isOnlyStored, stepActors, waitingActors } from './actors.ts'
 import type { MapActivity } from './model.ts'
 import type { ShownScene } from './use-map-scene.ts'
 
@@ -19,7 +19,15 @@ interface MapActsProps extends Omit<ShownScene, 'scene'> {
   readonly places: number
 }
 
-const NO_ACTIVITY: MapActivity = { input: undefined, now: 0, steps: [], isActing: false, waits: [], factCount: 0 }
+const NO_ACTIVITY: MapActivity = {
+  input: undefined,
+  now: 0,
+  steps: [],
+  isActing: false,
+  hasReaction: false,
+  waits: [],
+  factCount: 0,
+}
 
 /** Between the worker's answers, the clock and the countdowns follow the cluster's time, in whole seconds since the input. */
 function useTicking(activity: MapActivity): MapActivity {
@@ -59,6 +67,7 @@ export function MapActs({ activity: given = NO_ACTIVITY, language, places, ...st
         {isQuiet && <p>{strings.noActs}</p>}
         <ActList context={context} actors={castOf(steps)} />
         {[...acted, ...waiting].slice(-places).map(actorRow)}
+        {acted.length < places && isOnlyStored(activity) && <div class="map-outcome">{strings.onlyStored}</div>}
       </div>
     </>
   )

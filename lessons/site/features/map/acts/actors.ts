@@ -54,6 +54,15 @@ export function stepActors(language: Language, { steps, isActing, now }: MapActi
   })
 }
 
+/** Controllers react well within this time. */
+const REACTION_TIME = 1000
+
+/** The command has written to the API server, and nobody has acted on that or waits to do so. */
+export function isOnlyStored({ steps, isActing, hasReaction, waits, now }: MapActivity): boolean {
+  const last = steps.at(-1)?.acts.at(-1)
+  return last !== undefined && !isActing && !hasReaction && waits.length === 0 && now - last.at >= REACTION_TIME
+}
+
 /** For a learner who is to find a fault. A wait would name the fault, so only the steps after their own input are left. */
 export const withoutClues = (activity: MapActivity): MapActivity => ({ ...activity, waits: [] })
 

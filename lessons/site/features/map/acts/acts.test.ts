@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { cluster } from '#engine/index.ts'
 import { onlyReads } from '../../../session/worker/last-input.ts'
 import { advance, beginSession, enter, fastForward, undo } from '../../../session/worker/session.ts'
-import { stepActors, waitingActors, withoutClues } from './actors.ts'
+import { isOnlyStored, stepActors, waitingActors, withoutClues } from './actors.ts'
 import { afterStep, NO_PROGRESS, steppedTo, withScenes } from './progress.ts'
 import { divided } from './room.ts'
 import { nextScenes } from './scenes.ts'
@@ -259,4 +259,15 @@ test('a controller whose Pod was refused counts down to the attempt that then su
   expect(creation.at - activity.waits[0].until).toBeGreaterThanOrEqual(0)
   expect(creation.at - activity.waits[0].until).toBeLessThan(100)
   expect(waits).toEqual([])
+})
+
+test.each([
+  ['kubectl create rolebinding read --clusterrole=view --user=ann', true],
+  ['kubectl create quota small --hard=pods=2', true],
+  ['kubectl -n kube-system scale deployment coredns --replicas=3', false],
+  [SCALE, false],
+])('%s is only stored: %s', (line, expected) => {
+  const session = afterLine(line)
+  const first = presentOf(session)
+  expect([first, presentOf(later(session, 1000), first)].map(isOnlyStored)).toEqual([expected, expected])
 })

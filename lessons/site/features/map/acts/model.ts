@@ -12,6 +12,8 @@ export interface MapActivity {
   readonly steps: readonly ActStep[]
   /** The last step is being played. */
   readonly isActing: boolean
+  /** Something other than the learner's command has acted since the input, even if the map does not show that act. */
+  readonly hasReaction: boolean
   readonly waits: readonly Wait[]
   /** The steps cover the facts up to this number. */
   readonly factCount: number

@@ -3,6 +3,7 @@
  * simulates nothing again. The map asks only after it has played the previous answer, so the cluster never waits for it.
  */
 import type { Act, Actor, Subject } from '#engine/cluster/acts/act.ts'
+import { actsOf } from '#engine/cluster/acts/acts.ts'
 import { waitsOf } from '#engine/cluster/acts/waits.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
@@ -86,8 +87,11 @@ export function nextScenes(session: Session, { topic, known, plays }: SceneReque
   const continued = input && known?.input?.factCount === input.factCount ? known : undefined
   const earlier = continued?.steps ?? []
   const from = continued?.factCount ?? input?.factCount ?? Infinity
+  const recent = transitions.filter(({ before }) => before.factCount >= from)
+  const hasReaction =
+    continued?.hasReaction || recent.some((one) => actsOf(one).some(({ actor }) => actor.role !== 'user'))
   const steps = stepsIn(
-    transitions.filter(({ before }) => before.factCount >= from),
+    recent,
     ({ actor, action, subject }: Act) => isShown(topic, actor, action.type, subject),
     earlier.at(-1)?.number,
     SAME_STEP,
@@ -100,6 +104,7 @@ export function nextScenes(session: Session, { topic, known, plays }: SceneReque
       now: isActing ? steps[count - 1]!.acts.at(-1)!.at : world.now,
       steps: withSteps(earlier, steps.slice(0, count)),
       isActing,
+      hasReaction,
       waits: waitsOf(world).filter(({ actor, reason, subject }) => isShown(topic, actor, reason.type, subject)),
       factCount: world.factCount,
     },
