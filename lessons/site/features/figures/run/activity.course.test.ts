@@ -139,15 +139,15 @@ function figureWith(fields: object): Figure {
 }
 
 const CREATE_WEB = 'kubectl create deployment web --image=nginx:1.27'
+const AWAIT_ROLLOUT = 'kubectl rollout status deployment/web'
 
 test('a rollback does not rename the ReplicaSets of earlier steps', () => {
   const steps = [
     'kubectl set image deployment/web nginx=nginx:1.28',
-    'kubectl rollout status deployment/web',
-    'kubectl rollout undo deployment/web',
+    `${AWAIT_ROLLOUT}; kubectl rollout undo deployment/web`,
   ]
   const figure = figureWith({
-    prepare: [CREATE_WEB],
+    prepare: [CREATE_WEB, AWAIT_ROLLOUT],
     duration: '30s',
     buttons: [{ name: 'release', label: 'Release', steps }],
     show: { actors: ['deployment-controller'] },
@@ -164,12 +164,19 @@ test('a rollback does not rename the ReplicaSets of earlier steps', () => {
 test('only the EndpointSlice of the Service that has changed is marked as out of date', () => {
   const expose = 'kubectl expose deployment web --port=80'
   const figure = figureWith({
-    prepare: [CREATE_WEB, expose, `${expose} --name=shop`],
+    prepare: [CREATE_WEB, expose, `${expose} --name=shop`, AWAIT_ROLLOUT, 'sleep 1'],
     buttons: [{ name: 'break', label: 'Break', steps: ['kubectl set selector service shop app=none'] }],
-    show: { actors: ['endpointslice-controller'], records: ['endpointslices'] },
+    show: { actors: ['endpointslice-controller'], records: [['endpointslices']] },
   })
   const frame = frameOf(applyCommand(startFigure(figure), { type: 'press', control: 'break' })).moments![0]!
   const props = { figure, frame, language: 'en', strings: FIGURE_STRINGS.en, translate: String } as const
   const marked = cardsOf(props, 'endpointslices').filter((card) => card?.tone === 'warning')
   expect(marked).toMatchObject([{ fullName: expect.stringMatching(/^shop-/) }])
+})
+
+test('a button can start a second command while its first one still waits', () => {
+  const buttons = [{ name: 'both', label: 'Both', steps: [`${CREATE_WEB}; sleep 5`, 'kubectl get pods'] }]
+  const figure = figureWith({ buttons, show: { actors: ['deployment-controller'] } })
+  const { frames } = playClaim(figure, { says: '', steps: [{ press: 'both' }] })
+  expect(messagesIn(figure, frames)[0]).toMatch(/^Deployment controller: /)
 })

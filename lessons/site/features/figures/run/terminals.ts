@@ -5,7 +5,7 @@ import { SECOND_TERMINAL } from '#engine/cluster/terminal/second-terminal.ts'
 import { HOME, isAtPrompt, type Terminal } from '#engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '#engine/cluster/world.ts'
 import { MAIN_TASK } from '#engine/shell/state.ts'
-import { getSorted, lastKey, sortedValues } from '#engine/std/sorted.ts'
+import { getSorted, hasSorted, lastKey, sortedValues } from '#engine/std/sorted.ts'
 import type { Millis } from '#engine/std/time.ts'
 
 const MAIN_TERMINAL = 'main'
@@ -62,6 +62,8 @@ export function latestCommand(
   const typed = actions.flatMap(({ fact }) => (fact.type === 'line/entered' ? [fact] : []))
   const lastOfEach = typed.filter((fact) => typed.findLast(({ terminal }) => terminal === fact.terminal) === fact)
   const latest = lastOfEach
+    // A moment of a slow playback can be earlier than the command that opens the second terminal.
+    .filter(({ terminal }) => hasSorted(world.terminals, terminal))
     .map(({ terminal, line }) => ({ line, ...lastOutput(terminalOf(world, terminal)) }))
     .filter(({ at }) => at >= since)
     .toSorted((a, b) => a.at - b.at)

@@ -70,8 +70,14 @@ describe('the steps after a command', () => {
   })
 
   test('excuse only the Service whose Pods are about to be listed', () => {
-    const expose = 'kubectl expose deployment web --port=80'
-    const [{ objects }] = scenesOf(afterLine(`${expose} --name=shop; ${expose} --name=typo --selector=app=none`))
+    const items = Object.entries({ shop: 'web', typo: 'wbe' }).map(([name, app]) => ({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name },
+      spec: { selector: { app }, ports: [{ port: 80 }] },
+    }))
+    const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items })
+    const [{ objects }] = scenesOf(afterLine(`echo '${list}' | kubectl apply -f -`))
     const failing = objects.scene.services.filter(({ isUnhealthy }) => isUnhealthy)
     expect(failing.map(({ name }) => name)).toEqual(['typo'])
   })
