@@ -5,6 +5,7 @@ import mdx from '@astrojs/mdx'
 import preact from '@astrojs/preact'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
+import { unbrokenFlags } from './lessons/site/build/markdown/flags.ts'
 import { kindIcons } from './lessons/site/build/markdown/kinds.ts'
 import { linkPlugin } from './lessons/site/build/markdown/links.ts'
 import { ownCommandMentions } from './lessons/site/build/markdown/own-commands.ts'
@@ -49,7 +50,9 @@ const STYLES = [
 
 const BASE = process.env.SITE_BASE ?? ''
 
-const markdownProcessor = satteri({ hastPlugins: [linkPlugin(BASE), responsiveTables, kindIcons, ownCommandMentions] })
+const markdownProcessor = satteri({
+  hastPlugins: [linkPlugin(BASE), responsiveTables, kindIcons, ownCommandMentions, unbrokenFlags],
+})
 
 export default defineConfig({
   srcDir: './lessons/site',
