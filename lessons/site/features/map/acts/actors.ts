@@ -10,7 +10,7 @@ import { shortPodName } from '#shared/drawing/short-pod-name.ts'
 import type { Language } from '../../../platform/language.ts'
 import { nameIn } from '../../../ui/cluster/object-names.ts'
 import { fill, MAP_STRINGS } from '../strings.ts'
-import type { MapActivity } from './model.ts'
+import { type MapActivity, REACTION_TIME } from './model.ts'
 
 const MAX_WAITS = 2
 
@@ -53,9 +53,6 @@ export function stepActors(language: Language, { steps, isActing, now }: MapActi
     return { ...box, id: `step ${step.number}` }
   })
 }
-
-/** Controllers react well within this time. */
-const REACTION_TIME = 1000
 
 /** The command has written to the API server, and nobody has acted on that or waits to do so. */
 export function isOnlyStored({ steps, isActing, hasReaction, waits, now }: MapActivity): boolean {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { actsOf } from '#engine/cluster/acts/acts.ts'
 import { cluster } from '#engine/index.ts'
 import { onlyReads } from '../../../session/worker/last-input.ts'
 import { advance, beginSession, enter, fastForward, undo } from '../../../session/worker/session.ts'
@@ -276,4 +277,11 @@ test.each([
   const session = afterLine(line)
   const first = presentOf(session)
   expect([first, presentOf(later(session, 1000), first)].map(isOnlyStored)).toEqual([expected, expected])
+})
+
+test("the probes of the cluster's own Pods are no reaction to a command", () => {
+  const fresh = beginSession('test', 1, cluster({ nodes: 2 }).world())
+  const session = afterLine('kubectl create serviceaccount reader', 90_000, fresh)
+  expect(session.transitions.flatMap(actsOf).map(({ action }) => action.type)).toContain('probe-pass')
+  expect(isOnlyStored(presentOf(session))).toBe(true)
 })

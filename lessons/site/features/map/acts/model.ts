@@ -5,6 +5,9 @@ import type { ActStep } from '#shared/drawing/acts/steps.ts'
 import type { Input } from '../../../session/worker/last-input.ts'
 import type { MapObjects } from '../model.ts'
 
+/** Controllers react to a write well within this time. */
+export const REACTION_TIME: Millis = 1000
+
 export interface MapActivity {
   readonly input: Input | undefined
   readonly now: Millis
@@ -12,7 +15,7 @@ export interface MapActivity {
   readonly steps: readonly ActStep[]
   /** The last step is being played. */
   readonly isActing: boolean
-  /** Something other than the learner's command has acted since the input, even if the map does not show that act. */
+  /** A part of Kubernetes has acted just after one of the steps, even if the map does not show that act. */
   readonly hasReaction: boolean
   readonly waits: readonly Wait[]
   /** The steps cover the facts up to this number. */

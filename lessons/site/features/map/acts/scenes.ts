@@ -5,6 +5,7 @@
 import type { Act, Actor, Subject } from '#engine/cluster/acts/act.ts'
 import { actsOf } from '#engine/cluster/acts/acts.ts'
 import { waitsOf } from '#engine/cluster/acts/waits.ts'
+import type { Transition } from '#engine/cluster/replay-steps.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import { castNameOf, isRoutine } from '#shared/drawing/acts/cast.ts'
@@ -18,7 +19,7 @@ import { isSystemNamespace } from '../../../ui/cluster/system-namespaces.ts'
 import { type MapObjects, namespaceIn } from '../model.ts'
 import type { Topic } from '../topics.ts'
 import { mapObjectsOf } from '../worker/objects.ts'
-import type { MapActivity, MapScene } from './model.ts'
+import { type MapActivity, type MapScene, REACTION_TIME } from './model.ts'
 
 /** The list of acts has this many. */
 const MAX_STEPS = 12
@@ -77,6 +78,13 @@ function objectsAt(world: World, topic: Topic | undefined, laterSteps: readonly 
   return { ...objects, scene: { ...objects.scene, services } }
 }
 
+/** An act at another time has a cause of its own, such as a probe of CoreDNS that was due. */
+function hasReactionIn(transitions: readonly Transition[], steps: readonly ActStep[]): boolean {
+  const followsStep = ({ after: { now } }: Transition): boolean =>
+    steps.some(({ acts }) => now >= acts[0]!.at && now - acts.at(-1)!.at < REACTION_TIME)
+  return transitions.some((one) => followsStep(one) && actsOf(one).some(({ actor }) => actor.role !== 'user'))
+}
+
 /**
  * Returns a scene for each of the next steps, or else one scene of the present. Returns undefined while a step may still grow, so that
  * "creates 2 Pods" is not told as two steps.
@@ -88,14 +96,13 @@ export function nextScenes(session: Session, { topic, known, plays }: SceneReque
   const earlier = continued?.steps ?? []
   const from = continued?.factCount ?? input?.factCount ?? Infinity
   const recent = transitions.filter(({ before }) => before.factCount >= from)
-  const hasReaction =
-    continued?.hasReaction || recent.some((one) => actsOf(one).some(({ actor }) => actor.role !== 'user'))
   const steps = stepsIn(
     recent,
     ({ actor, action, subject }: Act) => isShown(topic, actor, action.type, subject),
     earlier.at(-1)?.number,
     SAME_STEP,
   )
+  const hasReaction = continued?.hasReaction || hasReactionIn(recent, [...earlier, ...steps])
 
   const sceneOf = (world: World, count: number, isActing: boolean): MapScene => ({
     objects: objectsAt(world, topic, steps.slice(count)),
