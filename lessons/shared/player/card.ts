@@ -29,6 +29,8 @@ export interface CardProps {
   /** The buttons after More. */
   readonly actions?: ComponentChildren
   readonly panes?: readonly Pane[] | undefined
+  /** The id of the pane that More opens. By default, it is the first. */
+  readonly initialPane?: string | undefined
   /** The frame that the panes show. */
   readonly frame?: number | undefined
   /** Further buttons behind More. */
@@ -54,7 +56,7 @@ export function Card(props: CardProps): ComponentChildren {
   const [openId, choose] = useState<string>()
   const open = panes.find(({ id }) => id === openId)
   const more = useRef<HTMLButtonElement>(null)
-  const toggle = (): void => choose(open ? undefined : panes[0]!.id)
+  const toggle = (): void => choose(open ? undefined : (props.initialPane ?? panes[0]!.id))
   function onKeyDown(event: KeyboardEvent): void {
     props.onKeyDown?.(event)
     if (event.key !== 'Escape' || !open || event.defaultPrevented) return

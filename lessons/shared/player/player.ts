@@ -18,7 +18,9 @@ import { causeOf, type Headline, headlineOf, VERDICT_LOOKS } from './story.ts'
 import { PLAYER_STRINGS, type PlayerStrings } from './strings.ts'
 import { type Cursor, type CursorProps, useCursor } from './use-cursor.ts'
 
-export interface PlayerProps extends CursorProps, Pick<CardProps, 'language' | 'actions' | 'panes' | 'tools'> {
+export interface PlayerProps
+  extends CursorProps,
+    Pick<CardProps, 'language' | 'actions' | 'panes' | 'initialPane' | 'tools'> {
   readonly origin?: RunOrigin | undefined
   /** The run is out of date, and a new one is on its way. */
   readonly isJudging?: boolean | undefined
@@ -109,6 +111,7 @@ export function Player(props: PlayerProps): ComponentChildren {
       controls: !isStatic && steppers(run, cursor, strings),
       status: !isStatic && momentText(run, cursor.moment, strings),
       panes: isStatic ? [] : [{ id: 'details', title: strings.details, render }, ...panes],
+      initialPane: props.initialPane,
       frame,
       actions,
       tools,

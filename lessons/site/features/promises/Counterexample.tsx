@@ -25,6 +25,8 @@ export function Counterexample({ setting, playback, note, actions }: Counterexam
     ...player,
     run: withoutSpoilers(player.run, showsConditions),
     panes: [...panes, ...player.panes!.filter(({ id }) => !hidden.includes(id))],
+    // The details explain the cause, which the learner may want to find for themselves.
+    initialPane: 'terminal',
     note: player.note || note,
     playsAtFirst: true,
     actions,
