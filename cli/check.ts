@@ -6,9 +6,8 @@
  * (`--shard`). `kubefold merge` combines the results of shards.
  */
 
-import { withKubernetesVersion } from '../engine/check/deploy/versions/with-target.ts'
-import { loadEnvironment } from '../engine/check/load/revision.ts'
-import { DEFAULT_CONFIG, withSelfContained } from '../engine/check/model/config.ts'
+import { checkEach } from '../engine/check/each.ts'
+import { DEFAULT_CONFIG } from '../engine/check/model/config.ts'
 import type { FileTree } from '../engine/check/model/file-tree.ts'
 import type { QueryStore } from '../engine/check/model/query-store.ts'
 import type { Report } from '../engine/check/model/report.ts'
@@ -17,15 +16,12 @@ import { editablePathsOf, type RunOptions } from '../engine/check/options.ts'
 import { startRecording } from '../engine/check/queries/recording.ts'
 import { beginRun, newQueryStore } from '../engine/check/queries/store.ts'
 import { checkSources, touchesNoInput } from '../engine/check/run.ts'
-import { runChecksWith, tableText } from '../engine/check/specs/each.ts'
-import { stepFiles } from '../engine/check/specs/inputs/input-source.ts'
 import { sharingReads } from './cache/executor.ts'
 import { currentResultCache, withResultCache } from './cache/open.ts'
 import { recentEntries } from './cache/recent-entries.ts'
 import { type CheckOutput, type FreshOutput, reusedOrChecked } from './cache/whole-run.ts'
 import { type FileSystem, filesAfterFetch, type Input, openInput, valuesOf } from './check/access.ts'
 import { controllersOf, requireNoControllers } from './check/controllers.ts'
-import { manifestFiles } from './check/each-files.ts'
 import { requireFixable, searchesForFixes, skippedRemediesOf } from './check/fix-flags.ts'
 import {
   apiVersionsOf,
@@ -110,35 +106,19 @@ async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<numb
   ].find((flag) => args.given.includes(flag))
   if (unsupported) throw new UsageError(`--each does not support --${unsupported}. Use one of the two.`)
   const { files, config } = await openInput(args, paths)
-  const runs = runsOf(args)
-  const checks = manifestFiles(files, args.positionals)
-  const { environment } = loadEnvironment(
-    files,
-    withKubernetesVersion(
-      withSelfContained(config, args.isSet('self-contained') || undefined),
-      kubernetesVersionOf(args),
-    ),
-    nodeCountOf(args),
-  )
-  const controllers = await controllersOf(args)
-  const options = {
+  const { text, exit } = checkEach(files, {
+    paths: args.positionals,
+    each: paths,
+    config,
+    isSelfContained: args.isSet('self-contained') || undefined,
+    kubernetesVersion: kubernetesVersionOf(args),
+    nodeCount: nodeCountOf(args),
     seed: seedOf(args),
-    environment: { ...environment, controllers },
-    ...(runs !== undefined && { runs }),
-  }
-  const rows = manifestFiles(files, paths).map(
-    (other) =>
-      [
-        other.path,
-        checks.flatMap((file) => runChecksWith(file, other, { ...options, find: stepFiles(files, file.path) })),
-      ] as const,
-  )
-  process.stdout.write(tableText(rows))
-  const verdicts = rows.flatMap(([, results]) => results.map(({ is: verdict }) => verdict))
-  if (verdicts.length === 0) throw new UsageError(`--each: there is no Check in ${args.positionals.join(', ')}`)
-  // A Check is `held` if all of its expectations were met, and `broken` if one was violated.
-  if (verdicts.includes('broken')) return EXIT.failed
-  return verdicts.every((verdict) => verdict === 'held') ? EXIT.ok : EXIT.inconclusive
+    runs: runsOf(args),
+    controllers: await controllersOf(args),
+  })
+  process.stdout.write(text)
+  return exit
 }
 
 /** The options of a run, and the files that it may read. */

@@ -1,14 +1,16 @@
 /** The one command that a text report suggests. It repeats the user's paths and flags, so that it works as printed. */
 import { dirname } from 'node:path'
-import { awaitsAnswer } from '../../engine/check/model/grade.ts'
-import { kindInTitle } from '../../engine/check/model/identity.ts'
 import type { Report } from '../../engine/check/model/report.ts'
-import { exitCodeOf } from '../../engine/check/report/results/exit-code.ts'
-import { allFindings } from '../../engine/check/report/results/findings.ts'
-import { filesOfTriedFixes, hasFixableFailure } from '../../engine/check/report/results/fixable.ts'
+import { filesOfTriedFixes } from '../../engine/check/report/results/fixable.ts'
+import {
+  awaitsFixSearch,
+  FIND_FIXES_PURPOSE,
+  FIND_RISKS_PURPOSE,
+  isReadyForRisks,
+} from '../../engine/check/report/results/next-step.ts'
 import { unique } from '../../engine/std/lists.ts'
 import { pathArgument } from '../../engine/std/shell-word.ts'
-import { EXIT, type ParsedArgs } from '../command.ts'
+import type { ParsedArgs } from '../command.ts'
 import { flagWords, quotedFlag } from '../parallel/flags.ts'
 import { printable } from '../printable.ts'
 import { isChecked, refusalToWrite } from './fix/write-fixes.ts'
@@ -32,7 +34,7 @@ interface CheckedInput {
 }
 
 const FIND_FIXES: NextStep = {
-  purpose: 'To search for a verified fix',
+  purpose: FIND_FIXES_PURPOSE,
   command: 'check',
   addedPaths: [],
   addedFlags: ['--find-fixes'],
@@ -40,7 +42,7 @@ const FIND_FIXES: NextStep = {
 }
 
 const FIND_RISKS: NextStep = {
-  purpose: 'To test rollouts, drains and the loss of a node',
+  purpose: FIND_RISKS_PURPOSE,
   command: 'risks',
   addedPaths: [],
   addedFlags: [],
@@ -80,18 +82,6 @@ function risksStep(args: ParsedArgs, { editablePaths, hasSources }: CheckedInput
   return { ...FIND_RISKS, addedPaths: hasSources ? editablePaths : ['.'] }
 }
 
-const LONG_RUNNING_KINDS: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet']
-
-/** Errors and questions come first, and scenarios have tested much the same. */
-const isReadyForRisks = (report: Report): boolean =>
-  !report.isStatic &&
-  exitCodeOf(report) === EXIT.ok &&
-  !allFindings(report).some(awaitsAnswer) &&
-  report.applications.every(({ scenarios }) => scenarios.length === 0) &&
-  report.applications.some(({ objects }) =>
-    objects.some(({ object }) => LONG_RUNNING_KINDS.includes(kindInTitle(object))),
-  )
-
 function commandLine({ command, addedPaths, addedFlags, omittedFlags }: NextStep, args: ParsedArgs): string {
   const paths = [...args.positionals, ...addedPaths].map(pathArgument)
   const flags = flagWords({ flags: CHECK_FLAGS }, args, omittedFlags).map(quotedFlag)
@@ -110,7 +100,7 @@ export function nextStepOf(report: Report, args: ParsedArgs, input: CheckedInput
   if (report.audited) return undefined
   const isPiped = input.readsPipe || args.positionals.includes('-')
   let step: NextStep
-  if (!report.fixSearch && hasFixableFailure(report)) step = isPiped ? FIND_FIXES : fixStep(report, args, input)
+  if (awaitsFixSearch(report)) step = isPiped ? FIND_FIXES : fixStep(report, args, input)
   else if (isReadyForRisks(report)) step = risksStep(args, input)
   else return undefined
   const line = commandLine(step, args)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Assumption } from '../../engine/check/model/assumption.ts'
 import type { Finding } from '../../engine/check/model/finding.ts'
-import { groupedByCause } from '../check/report/causes.ts'
+import { groupedByCause } from '../../engine/check/report/wording/causes.ts'
 import { shardsIn } from './shard-file.ts'
 
 const place = { file: 'app.yaml', line: 1, column: 1 }

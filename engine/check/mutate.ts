@@ -11,7 +11,7 @@ import type { MutationReport } from './specs/mutants/result.ts'
 import { testChecks } from './specs/mutants/test-checks.ts'
 import { checksIn } from './specs/run-checks.ts'
 
-/** For another Kubernetes version, pass `options` through `resolvedOptions` first. The course does not bundle that stage. */
+/** For another Kubernetes version, pass `options` through `resolvedOptions` first. */
 export function mutateSources(files: FileTree, options: RunOptions): MutationReport {
   const revision = loadRevision(files, revisionOptionsOf(options))
   const unread = revision.findings.find(isAboutUnreadDocument)

@@ -93,6 +93,8 @@ export interface RunOptions
   /** `--link-secrets`: that link is printed even if it contains a Secret. */
   readonly linksSecrets?: boolean
   readonly onProgress?: NonNullable<CheckFlags['onProgress']>
+  /** For a caller that shows the search of each Check. */
+  readonly observe?: CheckFlags['observe']
   /** Gets the best result so far of a search for fixes, whenever that improves. */
   readonly onBestFix?: (text: string) => void
   /** Gets what the user should know before a long search begins. */
@@ -170,6 +172,7 @@ export const checkFlagsOf = (
   stopAfter: options.stopAfter,
   isExhaustive: options.isExhaustive,
   onNotice: options.onNotice,
+  observe: options.observe,
   lints: options.lints,
   page: options.page,
   runLinkOf,

@@ -1,6 +1,5 @@
 /** Checks applications and a sample of their mutants in this process, as `kubefold check` would. */
 
-import { withAdviceApart } from '../../cli/check/report/advice.ts'
 import { check, optionsOf } from '../../cli/check.ts'
 import { EXIT, parseFlags } from '../../cli/command.ts'
 import { initialConfig } from '../../engine/check/init.ts'
@@ -12,6 +11,7 @@ import { type ApplicationMutation, listMutations, sampleMutations } from '../../
 import { renderSources } from '../../engine/check/render.ts'
 import { exitCodeOf } from '../../engine/check/report/results/exit-code.ts'
 import { allAssumptions, allFindings } from '../../engine/check/report/results/findings.ts'
+import { withAdviceApart } from '../../engine/check/report/wording/advice.ts'
 import { checkSources } from '../../engine/check/run.ts'
 import type { JsonObject } from '../../engine/std/json-value.ts'
 import { formatYaml } from '../../engine/std/yaml.ts'

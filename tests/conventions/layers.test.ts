@@ -64,6 +64,7 @@ const CHECKER_LAYERS = [
   'fixes/search',
   'run.ts',
   'audit.ts',
+  'each.ts',
   'init.ts',
   'mutate.ts',
   'render.ts',

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest'
 import { broken, chart, makefile } from '../../../engine/check/load/deployed/fixtures.ts'
 import { allAssumptions, allFindings } from '../../../engine/check/report/results/findings.ts'
+import { excerptOf } from '../../../engine/check/report/text/code-frame.ts'
+import { applicationLabel } from '../../../engine/check/report/wording/application-label.ts'
+import { lineReader } from '../../../engine/check/report/wording/source-lines.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { deployment } from '../../../tests/helpers/check-fixtures.ts'
-import { applicationLabel } from './application-label.ts'
-import { excerptOf } from './code-frame.ts'
-import { lineReader } from './source-lines.ts'
 import { reportText } from './text.ts'
 
 const CONFIRMED = { 'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nconfirm: [.]' }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { locateRemote } from '../../../engine/check/load/files/remote-copies.ts'
 import { memoryFiles } from '../../../engine/check/model/file-tree.ts'
+import { causesOf, reachText } from '../../../engine/check/report/wording/causes.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
-import { causesOf, reachText } from './causes.ts'
 import { reportText } from './text.ts'
 
 const causeSizes = (state) => {

@@ -1,14 +1,14 @@
 /** The files of `--report`. The extension of each selects its format. */
 import type { Report } from '../../../engine/check/model/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
+import type { AdviceOptions } from '../../../engine/check/report/wording/advice.ts'
+import type { ReadSource } from '../../../engine/check/report/wording/source-lines.ts'
 import { UsageError } from '../../command.ts'
 import { writeOutputs } from '../../disk/write-output.ts'
 import { jsonText } from '../../printable.ts'
-import type { AdviceOptions } from './advice.ts'
 import { junit } from './junit.ts'
 import { markdown } from './markdown.ts'
 import { sarif } from './sarif.ts'
-import type { ReadSource } from './source-lines.ts'
 
 export interface ReportContext extends AdviceOptions {
   readonly readSource: ReadSource

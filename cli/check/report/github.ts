@@ -7,13 +7,13 @@ import { type Level, levelOf } from '../../../engine/check/model/finding-level.t
 import type { Report } from '../../../engine/check/model/report.ts'
 import { outcomeOf } from '../../../engine/check/report/results/exit-code.ts'
 import type { ReportedFinding } from '../../../engine/check/report/results/findings.ts'
+import { lineKey, rankedFindings } from '../../../engine/check/report/wording/causes.ts'
+import { leftOutLines, problemText, versionText } from '../../../engine/check/report/wording/coverage-wording.ts'
+import { assumptionText, messageOf, shortList } from '../../../engine/check/report/wording/wording.ts'
 import { ruleIdOf } from '../../../engine/check/rules/output-names.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { printable, withoutWorkflowCommand } from '../../printable.ts'
-import { lineKey, rankedFindings } from './causes.ts'
-import { leftOutLines, problemText, versionText } from './coverage-wording.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
-import { assumptionText, messageOf, shortList } from './wording.ts'
 
 const COMMANDS = { error: 'error', inconclusive: 'warning', warning: 'warning', note: 'notice' } as const
 

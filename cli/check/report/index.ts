@@ -7,6 +7,7 @@ export {
   failsOnAdvice,
   withVerdict,
 } from '../../../engine/check/report/results/exit-code.ts'
+export { sourceReader } from '../../../engine/check/report/wording/source-lines.ts'
 export {
   formatReports,
   includesJson,
@@ -17,5 +18,4 @@ export {
   writeReports,
 } from './files.ts'
 export { annotations } from './github.ts'
-export { sourceReader } from './source-lines.ts'
 export { reportText } from './text.ts'

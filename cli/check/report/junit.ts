@@ -20,12 +20,9 @@ import { isGapNote } from '../../../engine/check/report/results/coverage.ts'
 import { isFailingWarning, runVerdictOf } from '../../../engine/check/report/results/exit-code.ts'
 import { uniqueNames } from '../../../engine/check/report/results/findings.ts'
 import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { distinctBy } from '../../../engine/std/lists.ts'
-import { printable, printableLines } from '../../printable.ts'
-import { acceptedText, leftOutLines, versionText } from './coverage-wording.ts'
-import { checkScopeText, withoutUnchanged } from './plan-wording.ts'
-import { searchText, searchTitle } from './search-wording.ts'
+import { acceptedText, leftOutLines, versionText } from '../../../engine/check/report/wording/coverage-wording.ts'
+import { checkScopeText, withoutUnchanged } from '../../../engine/check/report/wording/plan-wording.ts'
+import { searchText, searchTitle } from '../../../engine/check/report/wording/search-wording.ts'
 import {
   assumptionText,
   exceededThreshold,
@@ -34,7 +31,10 @@ import {
   messageOf,
   outcomeText,
   SCENARIO_LEGEND,
-} from './wording.ts'
+} from '../../../engine/check/report/wording/wording.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { distinctBy } from '../../../engine/std/lists.ts'
+import { printable, printableLines } from '../../printable.ts'
 
 export interface TestCase {
   readonly name: string

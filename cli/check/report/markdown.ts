@@ -21,8 +21,6 @@ import { countsOf } from '../../../engine/check/report/results/counts.ts'
 import { byImportance, environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
 import { answerLines, questionLine, reasonText } from '../../../engine/check/report/results/question-wording.ts'
 import { checkRestsOn, scenariosRestOn } from '../../../engine/check/report/results/rests-on.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from '../../../engine/std/plural.ts'
 import {
   type AdviceLine,
   type AdviceOptions,
@@ -30,17 +28,49 @@ import {
   UNCONFIRMED_TITLE,
   unconfirmedLines,
   withAdviceApart,
-} from './advice.ts'
-import { isWorthALine, listingOf, minorQuestions, withAwaitingRemoved } from './awaiting.ts'
-import { type CauseGroup, causesOf, reachText, ruleCounts, sectionOf } from './causes.ts'
-import { acceptedText, leftOutLines, outcomeCounts, problemText, versionText, withOutcome } from './coverage-wording.ts'
-import { deployedLines } from './deployed-wording.ts'
-import { fixSections } from './markdown-fixes.ts'
-import { details, fenced, inline, preformatted, section, table } from './markdown-syntax.ts'
-import { limitsAt, PLAN_LIMITS, type PlanLimits, type PlanLine, planLines } from './plan-lines.ts'
-import { baseText, planCounts, plannedApplications, planTitle, withoutUnchanged } from './plan-wording.ts'
-import { searchLines } from './search-wording.ts'
-import { SUGGESTIONS_LEGEND, suggestionLines, withoutSuggestions } from './suggestions.ts'
+} from '../../../engine/check/report/wording/advice.ts'
+import {
+  isWorthALine,
+  listingOf,
+  minorQuestions,
+  withAwaitingRemoved,
+} from '../../../engine/check/report/wording/awaiting.ts'
+import {
+  type CauseGroup,
+  causesOf,
+  reachText,
+  ruleCounts,
+  sectionOf,
+} from '../../../engine/check/report/wording/causes.ts'
+import {
+  acceptedText,
+  leftOutLines,
+  outcomeCounts,
+  problemText,
+  versionText,
+  withOutcome,
+} from '../../../engine/check/report/wording/coverage-wording.ts'
+import { deployedLines } from '../../../engine/check/report/wording/deployed-wording.ts'
+import {
+  limitsAt,
+  PLAN_LIMITS,
+  type PlanLimits,
+  type PlanLine,
+  planLines,
+} from '../../../engine/check/report/wording/plan-lines.ts'
+import {
+  baseText,
+  planCounts,
+  plannedApplications,
+  planTitle,
+  withoutUnchanged,
+} from '../../../engine/check/report/wording/plan-wording.ts'
+import { searchLines } from '../../../engine/check/report/wording/search-wording.ts'
+import {
+  SUGGESTIONS_LEGEND,
+  suggestionLines,
+  withoutSuggestions,
+} from '../../../engine/check/report/wording/suggestions.ts'
 import {
   applicationText,
   assumptionGroups,
@@ -61,7 +91,11 @@ import {
   skippedText,
   stepLines,
   verdictText,
-} from './wording.ts'
+} from '../../../engine/check/report/wording/wording.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
+import { counted } from '../../../engine/std/plural.ts'
+import { fixSections } from './markdown-fixes.ts'
+import { details, fenced, inline, preformatted, section, table } from './markdown-syntax.ts'
 
 const MAX_REPEATS = 10
 /** A pull request comment has at most 65,536 characters. */

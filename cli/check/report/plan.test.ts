@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import type { ChangePlan, ObjectChange } from '../../../engine/check/model/change-result.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
+import { outsideFilesText } from '../../../engine/check/report/wording/wording.ts'
 import { checkYaml, configMapYaml, HOLDS } from '../../../engine/check/specs/fixtures.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { html } from './html/page.ts'
 import { reportText } from './index.ts'
 import { junit } from './junit.ts'
 import { markdown } from './markdown.ts'
-import { outsideFilesText } from './wording.ts'
 
 const place = { file: 'web.yaml', line: 1, column: 1 }
 const NONE = { milliCpu: 0, memoryBytes: 0, storageBytes: 0 }

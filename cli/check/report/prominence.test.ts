@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
 import { allFindings } from '../../../engine/check/report/results/findings.ts'
+import { withAdviceApart } from '../../../engine/check/report/wording/advice.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
-import { withAdviceApart } from './advice.ts'
 
 async function prominence(rule: string, files: Record<string, string>, args = ['.', '--static']) {
   const report = withAdviceApart(await checkFiles(files, ...args), 0, {})

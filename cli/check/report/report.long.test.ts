@@ -9,8 +9,10 @@ import type { ApplicationResult, Report } from '../../../engine/check/model/repo
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { ruleNamed } from '../../../engine/check/rules/registry.ts'
 import { parseFlags } from '../../command.ts'
+import { diskFiles } from '../../disk/files.ts'
 import { CHECK_FLAGS } from '../flags.ts'
 import { nextStepOf } from '../next-step.ts'
+import { wantsColor } from './color.ts'
 import {
   annotations,
   exitCodeOf,
@@ -25,7 +27,6 @@ import {
 import { junit } from './junit.ts'
 import { markdown } from './markdown.ts'
 import { sarif } from './sarif.ts'
-import { wantsColor } from './style.ts'
 
 const WEB = 'Deployment default/web'
 const SOURCE = 'apiVersion: apps/v1\nkind: Deployment\nspec:\n  replicas: -1\n  template: {}\n'
@@ -222,7 +223,7 @@ describe('the text', () => {
   })
 
   test('standard input has code frames, also in UTF-16', () => {
-    const readSource = sourceReader(Buffer.from(`\uFEFF${SOURCE}`, 'utf16le'))
+    const readSource = sourceReader(Buffer.from(`\uFEFF${SOURCE}`, 'utf16le'), diskFiles)
     expect(text(reportOf({ ...ERROR, place: at(4, 3, '<stdin>') }), { readSource })).toContain('4 |   replicas: -1')
   })
 

@@ -15,13 +15,13 @@ import { countsOf } from '../../../engine/check/report/results/counts.ts'
 import { coverageOf, isGapNote } from '../../../engine/check/report/results/coverage.ts'
 import { environmentsOf } from '../../../engine/check/report/results/environments.ts'
 import { allAssumptions, allFindings, type ReportedFinding } from '../../../engine/check/report/results/findings.ts'
+import { leftOutLines, problemText, versionText } from '../../../engine/check/report/wording/coverage-wording.ts'
+import { assumptionText, messageOf } from '../../../engine/check/report/wording/wording.ts'
 import { ruleIdOf } from '../../../engine/check/rules/output-names.ts'
 import { ruleNamed } from '../../../engine/check/rules/registry.ts'
 import { printable } from '../../printable.ts'
-import { leftOutLines, problemText, versionText } from './coverage-wording.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
 import { fingerprintsOf, location, message, sarifLog } from './sarif-syntax.ts'
-import { assumptionText, messageOf } from './wording.ts'
 
 /** GitHub's code scanning rejects a run that has more. The most severe are kept. */
 const MAX_RESULTS = 25_000

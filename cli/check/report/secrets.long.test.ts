@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import { readManifests } from '../../../engine/check/load/files/read-manifests.ts'
 import { secretsOf } from '../../../engine/check/load/secrets/secrets.ts'
+import { lineReader } from '../../../engine/check/report/wording/source-lines.ts'
 import { outputsOf } from '../../../tests/helpers/report-outputs.ts'
-import { lineReader } from './source-lines.ts'
 
 const secret = (data) => `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {${data}}\n`
 

@@ -1,8 +1,8 @@
 /** The one-line forms of warnings, and the counts on which the short report, the verbose one and the HTML page agree. */
 import { expect, test } from 'vitest'
+import { quotingLines } from '../../../engine/check/report/wording/advice.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { deployment } from '../../../tests/helpers/check-fixtures.ts'
-import { quotingLines } from './advice.ts'
 import { skippedSection } from './html/caveats.ts'
 import { reportText } from './text.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { suggestionLines } from './suggestions.ts'
+import { suggestionLines } from '../../../engine/check/report/wording/suggestions.ts'
 
 test('a suggestion has all of its flags, however long they are', () => {
   const flags = `--set a=${'b'.repeat(200)}`

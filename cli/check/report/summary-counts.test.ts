@@ -1,10 +1,10 @@
 /** The lines that sum up a report say what they count, and their numbers add up. */
 import { expect, test } from 'vitest'
 import type { Report } from '../../../engine/check/model/report.ts'
+import { deployedLines } from '../../../engine/check/report/wording/deployed-wording.ts'
+import { scopeText } from '../../../engine/check/report/wording/wording.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
-import { deployedLines } from './deployed-wording.ts'
 import { reportText } from './text.ts'
-import { scopeText } from './wording.ts'
 
 const place = { file: 'web.yaml', line: 1, column: 1 }
 

@@ -1,69 +1,26 @@
-/** Formats the report of `kubefold check` for the terminal, in its short layout or in that of `--verbose`. */
+/** The text report as the command prints it. By default it quotes files from the disk, and has colors in a terminal. */
 
 import type { Finding } from '../../../engine/check/model/finding.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
-import { exitCodeOf } from '../../../engine/check/report/results/exit-code.ts'
-import { withoutWorkflowCommand } from '../../printable.ts'
-import { type AdviceOptions, withAdviceApart } from './advice.ts'
-import { lineReader, type QuotedFindings, quotedFindingsOf, sourceReader } from './source-lines.ts'
-import { painter, wantsColor } from './style.ts'
-import { type FindingStyle, findingFormatter, type Paragraph } from './text-findings.ts'
-import { fixSearchBlocks } from './text-fixes.ts'
-import { planBlocks } from './text-plan.ts'
-import { awaitedQuestionBlocks } from './text-questions.ts'
-import { shortBlocks } from './text-short.ts'
-import { shortSummary } from './text-summary.ts'
-import { verboseBlocks, verboseSummary } from './text-verbose.ts'
-import { failsOnWarnings } from './wording.ts'
+import type { FindingStyle } from '../../../engine/check/report/text/findings.ts'
+import * as text from '../../../engine/check/report/text/report.ts'
+import { type QuotedFindings, sourceReader } from '../../../engine/check/report/wording/source-lines.ts'
+import { diskFiles } from '../../disk/files.ts'
+import { wantsColor } from './color.ts'
 
-export interface TextOptions extends AdviceOptions {
-  /** The text of a file, for code frames. By default it is read from disk. */
-  readonly readSource?: (file: string) => string | undefined
-  /** By default, on if stdout is a terminal, unless NO_COLOR or FORCE_COLOR says otherwise. */
-  readonly color?: boolean
-  /** Explains every finding in full, and lists every application, assumption and skipped file. */
-  readonly verbose?: boolean
-  /** The exit code, so that the summary reflects `--fail-on` and `--strict`. */
-  readonly exit?: number
-  /** Prints the link that replays a failed run, as `verbose` does. */
-  readonly showsLinks?: boolean
-  /** The last line, which suggests a command. */
-  readonly nextStep?: string | undefined
-}
+export type TextOptions = Partial<text.TextOptions>
 
-export const styleOf = (
-  { readSource = sourceReader(), color = wantsColor(), verbose = false, showsLinks = false }: TextOptions,
-  quoted: QuotedFindings = { findings: [] },
-): FindingStyle => ({
-  paint: painter(color),
-  verbose,
-  showsLinks: verbose || showsLinks,
-  sourceLines: lineReader(readSource, quoted),
-})
+const withDefaults = ({
+  readSource = sourceReader(undefined, diskFiles),
+  color = wantsColor(),
+  ...options
+}: TextOptions): text.TextOptions => ({ ...options, readSource, color })
 
-export const joined = (blocks: readonly Paragraph[]): string =>
-  blocks
-    .filter((block) => block.length > 0)
-    .map((block) => block.map((line) => withoutWorkflowCommand(line.trimEnd())).join('\n'))
-    .join('\n\n')
+export const styleOf = (options: TextOptions, quoted?: QuotedFindings): FindingStyle =>
+  text.styleOf(withDefaults(options), quoted)
 
-/** Findings alone, each in full, as the report shows them. */
 export const findingsText = (findings: readonly Finding[], options: TextOptions = {}): string =>
-  joined(findingFormatter(styleOf({ ...options, verbose: true }, { findings }))(findings))
+  text.findingsText(findings, withDefaults(options))
 
-export function reportText(report: Report, options: TextOptions = {}): string {
-  const { exit = exitCodeOf(report), nextStep } = options
-  const style = styleOf(options, quotedFindingsOf(report))
-  const { paint, verbose } = style
-  const readable = withAdviceApart(report, exit, options)
-  const summary = (verbose ? verboseSummary : shortSummary)(readable, exit, paint)
-  const ending = [
-    ...awaitedQuestionBlocks(readable, failsOnWarnings(report, exit), style),
-    nextStep ? [...summary, nextStep] : summary,
-  ]
-  const details = verbose ? verboseBlocks(readable, style) : shortBlocks(readable, exit, ending, style)
-  const fixes = fixSearchBlocks(report, paint)
-  // Fixes follow the failures that they answer. Once they are written, the result is that of the changed files.
-  const inOrder = report.fixSearch?.written?.length ? [...fixes, ...details] : [...details, ...fixes]
-  return joined([...planBlocks(report, style), ...inOrder, ...ending])
-}
+export const reportText = (report: Report, options: TextOptions = {}): string =>
+  text.reportText(report, withDefaults(options))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withRunsToldOnce } from './told-once.ts'
+import { withRunsToldOnce } from '../../../engine/check/report/wording/told-once.ts'
 
 const RUN = [' 1s  step', ' 2s  stop', '10s  violation', 'harm', 'cause']
 const STARTS = 'The run starts as for a.yaml:8:3.'

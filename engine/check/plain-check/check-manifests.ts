@@ -1,4 +1,4 @@
-/** Checks the manifests of one file with default settings, for the terminal and the checker page of the course. */
+/** Checks the manifests of one file with default settings, for the checker page of the course. */
 
 import { counted } from '../../std/plural.ts'
 import type { Assumption } from '../model/assumption.ts'

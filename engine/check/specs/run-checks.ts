@@ -36,6 +36,14 @@ import { EXPLORER_HINT, needsLocalCourse, replayLink } from './link.ts'
 import { runCheck } from './run-check.ts'
 import type { Scheduling } from './search/task.ts'
 
+/** Lets a caller show the search of one Check while it runs. */
+export interface CheckObserver {
+  /** They override the options of the search. */
+  readonly options: Partial<CheckOptions>
+  /** The result is not masked. */
+  readonly onResult: (result: CheckResult) => void
+}
+
 export interface CheckFlags
   extends Pick<SourceOptions, 'paths' | 'values' | 'set' | 'namespace' | 'release' | 'apiVersions'> {
   readonly seed: number
@@ -73,6 +81,8 @@ export interface CheckFlags
   readonly onProgress?: (text: string, options?: { readonly isUrgent: boolean }) => void
   /** Gets what the user should know before a long search begins. */
   readonly onNotice?: ((text: string) => void) | undefined
+  /** Called before a Check runs. */
+  readonly observe?: ((found: FoundCheck) => CheckObserver) | undefined
 }
 
 const REPLAYABLE_RULES = [checkBrokenRule.name, checkStepFailedRule.name]
@@ -227,7 +237,8 @@ function runFoundCheck(
   const { file } = found.manifest.place
   let inputs: LoadedInputs | undefined
   let subject = file
-  const result = runCheck({
+  const observer = flags.observe?.(found)
+  const searched = runCheck({
     ...options,
     validatesVary: true,
     inputsOf(check) {
@@ -250,8 +261,11 @@ function runFoundCheck(
       const progress = done <= total ? run : 'shrinking'
       onProgress?.(`${subject}: ${progress}…`)
     },
+    ...observer?.options,
   })
-  return { result: inputs ? withoutFailureByGuess(result, options, inputs) : result, inputs }
+  const result = inputs ? withoutFailureByGuess(searched, options, inputs) : searched
+  observer?.onResult(result)
+  return { result, inputs }
 }
 
 /** The files that are not below any of `paths` once symbolic links are resolved. */

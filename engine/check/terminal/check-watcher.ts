@@ -4,16 +4,22 @@ import { HOME } from '../../cluster/terminal/terminal.ts'
 import { isRecord, type JsonObject } from '../../std/json-value.ts'
 import { isBelow } from '../../std/paths.ts'
 import { formatYaml } from '../../std/yaml.ts'
+import { fileText } from '../load/files/text.ts'
+import { loadEnvironment } from '../load/revision.ts'
 import type { CheckResult } from '../model/check-result.ts'
+import type { Config } from '../model/config.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { nameOf } from '../model/identity.ts'
 import type { Manifest } from '../model/manifest.ts'
+import { parentOf } from '../model/paths.ts'
 import type { CheckSource } from '../model/run-plan.ts'
 import type { CheckOptions } from '../specs/check-options.ts'
 import { readCheckFile } from '../specs/file/read-check.ts'
 import { inputSource } from '../specs/inputs/input-source.ts'
 import { inputsFor, type TextFile } from '../specs/inputs/inputs.ts'
+import { SOURCE_CONFIG } from '../specs/playback/source.ts'
 import { runCheck } from '../specs/run-check.ts'
+import type { CheckObserver, FoundCheck } from '../specs/run-checks.ts'
 
 export interface CheckWatcher {
   /** Called before a Check runs. */
@@ -21,48 +27,64 @@ export interface CheckWatcher {
   readonly onResult: (source: CheckSource, result: CheckResult) => void
 }
 
-/** It has only the files that the Check reads, because a link may carry it. Paths start at the home directory if all are in it. */
-export function sourceOfCheck(files: FileTree, manifest: Manifest, documents: readonly Manifest[]): CheckSource {
+/** A source has its Config at the root. Without one, paths start at the home directory if all are in it. */
+function rootOf(paths: readonly string[], configPath: string | undefined): string {
+  const candidates = configPath === undefined ? [HOME] : [parentOf(configPath), HOME]
+  return candidates.find((root) => root !== '/' && paths.every((path) => isBelow(path, root))) ?? ''
+}
+
+/** It has only the Config and the files that the Check reads, because a link may carry it. */
+function sourceOfCheck(
+  files: FileTree,
+  config: Config,
+  manifest: Manifest,
+  documents: readonly Manifest[],
+): CheckSource {
   const texts = new Map<string, string>()
   const read = (path: string): Uint8Array => {
     const bytes = files.read(path)
     texts.set(files.realPath(path), strFromU8(bytes))
     return bytes
   }
-  read(manifest.place.file)
-  const { check } = readCheckFile(manifest.object)
   // The search for Dockerfiles reads scripts that the Check does not need.
-  const inputs = check && inputsFor(check, inputSource({ ...files, read, unrecorded: files }, manifest, documents))
+  const recording = { ...files, read, queries: undefined, unrecorded: files }
+  read(manifest.place.file)
+  loadEnvironment(recording, config, undefined)
+  const { check } = readCheckFile(manifest.object)
+  const inputs = check && inputsFor(check, inputSource(recording, manifest, documents, { config }))
   for (const { file, onSigterm } of inputs?.builtPrograms ?? []) if (onSigterm) read(file)
-  const root = [...texts.keys()].every((path) => isBelow(path, HOME)) ? HOME : ''
+  const root = rootOf([...texts.keys()], config.file && files.realPath(config.file))
   const relative = (path: string): string => path.slice(root.length + 1)
   const name = nameOf(manifest)
   return {
-    files: Object.fromEntries([...texts].map(([path, text]) => [relative(path), text])),
+    files: {
+      ...Object.fromEntries([...texts].map(([path, text]) => [relative(path), text])),
+      ...(config.file && { [SOURCE_CONFIG]: fileText(files, config.file) }),
+    },
     path: relative(files.realPath(manifest.place.file)),
     ...(name !== undefined && { name }),
   }
 }
 
-export function runWatched(watcher: CheckWatcher, source: CheckSource, options: CheckOptions): CheckResult {
-  const result = runCheck({ ...options, ...watcher.optionsFor(source) })
-  watcher.onResult(source, result)
-  return result
-}
+export const observerFor =
+  (watcher: CheckWatcher, files: FileTree, config: Config) =>
+  ({ manifest, documents }: FoundCheck): CheckObserver => {
+    const source = sourceOfCheck(files, config, manifest, documents)
+    return { options: watcher.optionsFor(source), onResult: (result) => watcher.onResult(source, result) }
+  }
 
 /** For `--each`: the watcher sees one file with the Check and the other manifests, and the Check has the name of their file. */
-export function runWatchedWith(
-  watcher: CheckWatcher,
-  files: FileTree,
-  other: TextFile,
-  options: CheckOptions,
-): CheckResult {
-  const { object } = options.manifest
-  const { manifests: _replaced, ...spec } = isRecord(object.spec) ? object.spec : ({} as JsonObject)
-  const renamed = { ...object, metadata: { name: other.path }, spec }
-  const manifest = { ...options.manifest, object: renamed }
-  const alone = sourceOfCheck(files, manifest, [])
-  const text = `${formatYaml(renamed)}---\n${other.text}`
-  const source = { ...alone, files: { ...alone.files, [alone.path]: text } }
-  return runWatched(watcher, source, { ...options, isVerdictsOnly: false, stopsAtFirstViolation: true })
-}
+export const eachRunnerFor =
+  (watcher: CheckWatcher, files: FileTree, config: Config) =>
+  (other: TextFile) =>
+  (options: CheckOptions): CheckResult => {
+    const { object } = options.manifest
+    const { manifests: _replaced, ...spec } = isRecord(object.spec) ? object.spec : ({} as JsonObject)
+    const renamed = { ...object, metadata: { name: other.path }, spec }
+    const alone = sourceOfCheck(files, config, { ...options.manifest, object: renamed }, [])
+    const source = { ...alone, files: { ...alone.files, [alone.path]: `${formatYaml(renamed)}---\n${other.text}` } }
+    const shown = { isVerdictsOnly: false, stopsAtFirstViolation: true, ...watcher.optionsFor(source) }
+    const result = runCheck({ ...options, ...shown })
+    watcher.onResult(source, result)
+    return result
+  }

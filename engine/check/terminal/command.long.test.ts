@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { deployment } from '../../../tests/helpers/check-fixtures.ts'
+import { HOME } from '../../cluster/terminal/terminal.ts'
+import { summarizeCheck } from '../model/check-result.ts'
 import { isFolder, memoryFiles } from '../model/file-tree.ts'
 import { checkYaml, configMapYaml } from '../specs/fixtures.ts'
-import { kubefold } from './command.ts'
+import { sourceOptionsOf } from '../specs/playback/source.ts'
+import { runCheck } from '../specs/run-check.ts'
+import { kubefold, runKubefold } from './command.ts'
 
 const expecting = (expectation: string) => checkYaml(`duration: 1s, expect: [{${expectation}}]`)
 const tree = memoryFiles({
@@ -30,7 +34,7 @@ apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {serviceAccountName: shop-
     'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {restartPolicy: Never, containers: [{name: a, image: "busybox:1.36", command: ["false"]}]}',
 })
 const shellFilesOf = (tree) => ({
-  stat: (path) => tree.stat(path) && { kind: isFolder(tree, path) ? 'directory' : 'file' },
+  stat: (path) => tree.stat(path) && { kind: isFolder(tree, path) ? 'directory' : 'file', size: tree.stat(path).size },
   list: (path) => (isFolder(tree, path) ? tree.list(path) : { failure: 'Not a directory' }),
   read: (path) => new TextDecoder().decode(tree.read(path)),
 })
@@ -43,23 +47,23 @@ test.each([
   ['held.yaml --runs 2', 0, 'Check a: 1 held; 2 runs.'],
   ['broken.yaml --runs 1', 1, 'Check a: 1 broken; 1 run.'],
   ['untested.yaml', 4, 'Check a: 1 not reached; 1 run.'],
-  ['invalid.yaml --runs 100000', 1, 'invalid.yaml was not checked.'],
-  ['app', 0, '1 object applied; all ready.'],
-  ['web.yaml', 0, '1 object applied; all ready.'],
-  ['job.yaml', 1, '1 object applied; 1 not ready.'],
-  ['held.yaml --find-fixes', 0, 'There is no broken Check to fix.'],
+  ['invalid.yaml --runs 100000', 1, 'Failed: 1 error.'],
+  ['app', 0, 'Passed.'],
+  ['web.yaml', 0, 'Passed: 1 piece of advice. Add --verbose for the details.'],
+  ['job.yaml', 1, 'Failed: 1 error.'],
+  ['held.yaml --find-fixes', 0, 'Passed.'],
   ['held.yaml --each app/', 0, 'app/deep/a.yaml  held'],
   ['broken.yaml --each app', 1, 'app/deep/a.yaml  broken: steady 1 / 0'],
   ['untested.yaml --each app', 4, expect.stringContaining('a.yaml  unknown: ')],
-])('kubefold check %s exits with %i', (args, code, lastLine) => {
+])('kubefold check %s exits with %i', (args, code, line) => {
   const { exit, stdout } = run(`check ${args}`)
-  expect([exit, stdout.split('\n').at(-2)]).toEqual([code, lastLine])
+  expect([exit, stdout.split('\n')]).toEqual([code, expect.arrayContaining([line])])
 })
 
 test.each([
   ['none', 'there is no file or folder "none"'],
-  ['empty.yaml', 'there is no Kubernetes object in "empty.yaml"'],
-  ['docs', 'there are no manifests in docs'],
+  ['empty.yaml', 'nothing to check: found no Kubernetes objects in empty.yaml\n  skipped empty.yaml: empty'],
+  ['docs', 'nothing to check: found no Kubernetes objects in docs'],
   ['app --runs 0', '--runs must be from 1 to 100000'],
   ['app --runs 100001', '--runs must be from 1 to 100000'],
   [
@@ -74,7 +78,8 @@ test.each([
     'app --report=a.html',
     '--report needs the kubefold that you install on your computer. Here, read the timeline in the output.',
   ],
-  ['app --each app', '--each needs at least one Check and one file of manifests'],
+  ['app --each app', '--each: there is no Check in app'],
+  ['app --fail-on all', '--fail-on must be error, warning or advice, not "all"'],
 ])('kubefold check %s is a usage error', (args, message) => {
   expect(run(`check ${args}`)).toEqual({ exit: 2, stderr: `kubefold: ${message}\n` })
 })
@@ -123,15 +128,47 @@ test.each([
 test('a doubt is a question, in the words of the installed command', () => {
   const { exit, stdout } = run('check account.yaml')
   expect(exit).toBe(0)
-  expect(stdout).toMatch(/^Assumed: acme\/web:1: /m)
+  expect(stdout).toMatch(/^Assumed: your images work like their stand-ins \(acme\/web:1\)/m)
   expect(stdout).toMatch(/^Question: Does your cluster have ServiceAccount default\/shop-web-sa\?\n {4}Reason: /m)
-  expect(stdout).toMatch(/; 1 finding awaits an answer\.\n$/)
+  expect(stdout).toMatch(/^Passed: 1 finding awaits an answer\./m)
   expect(run('check app').stdout).not.toMatch(/Question|kubefold\.yaml/)
 })
 
 test.each(['check app', 'init', 'risks app'])('kubefold %s names a bad flag above the usage', (args) => {
   const stderr = expect.stringMatching(/^kubefold: unknown flag: --mutat\nusage: kubefold check/)
   expect(run(`${args} --mutat`)).toEqual({ exit: 2, stderr })
+})
+
+test("the home directory is checked without kubefold's samples, unless they are named", () => {
+  const own = shellFilesOf(memoryFiles({ 'mine.yaml': configMapYaml('a'), 'sample.yaml': configMapYaml('b') }, HOME))
+  const stat = (path) => own.stat(path) && { ...own.stat(path), isSample: path.endsWith('sample.yaml') }
+  const outputOf = (...paths) =>
+    runKubefold({ files: { ...own, stat }, directory: HOME, argv: ['kubefold', 'check', ...paths] }).out
+  expect(outputOf('.')).toMatch(/^Checked 1 object from 1 file/)
+  expect(outputOf('mine.yaml', 'sample.yaml')).toMatch(/^Checked 2 objects from 2 files/)
+})
+
+test('the source of a watched Check has the Config at its root, so that the page replays the same runs', () => {
+  const contents = {
+    'shop/kubefold.yaml': '{apiVersion: kubefold/v1, kind: Config, cluster: {existing: [cluster.yaml]}}',
+    'shop/cluster.yaml': configMapYaml('a'),
+    'shop/checks/a.yaml': expecting('always: "configmaps.exists(one, one.metadata.name == \'a\')"'),
+  }
+  const outcomes = []
+  const onResult = (source, result) =>
+    outcomes.push([
+      Object.keys(source.files).sort(),
+      summarizeCheck(result),
+      summarizeCheck(runCheck(sourceOptionsOf(source))),
+    ])
+  const host = {
+    files: shellFilesOf(memoryFiles(contents, HOME)),
+    directory: HOME,
+    argv: ['kubefold', 'check', 'shop/checks'],
+  }
+  runKubefold(host, { optionsFor: () => ({}), onResult })
+  const verdict = 'Check a: 1 held; 1 run'
+  expect(outcomes).toEqual([[['checks/a.yaml', 'cluster.yaml', 'kubefold.yaml'], verdict, verdict]])
 })
 
 test('a command that is repeated sees each change of the files that it reads', () => {

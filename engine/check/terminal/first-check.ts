@@ -3,15 +3,16 @@ import type { CommandResult } from '../../shell/command.ts'
 import { loadSources } from '../load/discovery/discover.ts'
 import { builtImageFinder } from '../load/files/built-images.ts'
 import { loadEnvironment } from '../load/revision.ts'
-import { DEFAULT_CONFIG } from '../model/config.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { baseName } from '../model/paths.ts'
 import { checkNameFrom, rankApplications, sourcesOf } from '../starter-spec/sources.ts'
 import { generateStarter, starterNotes } from '../starter-spec/starter-check.ts'
+import { configOf } from './run-options.ts'
 
 export function printFirstCheck(files: FileTree, path: string): CommandResult {
   if (!files.stat(path)) files.reject(`there is no file or folder "${path}"`)
-  const { applications } = loadSources(files, { paths: [path], config: DEFAULT_CONFIG, skipsCiValues: true })
+  const config = configOf(files, [path])
+  const { applications } = loadSources(files, { paths: [path], config, skipsCiValues: true })
   const [application, ...others] = rankApplications(files, applications)
   if (!application) return files.reject(`"${path}" has no workload in manifests, a kustomization or a chart`)
   const name = checkNameFrom(baseName(files.realPath(application.path)).replace(/\.(ya?ml|json)$/, ''))
@@ -20,7 +21,7 @@ export function printFirstCheck(files: FileTree, path: string): CommandResult {
     name,
     file: `${name}-check.yaml`,
     sources: sourcesOf(files, application, applications, []),
-    environment: loadEnvironment(files, DEFAULT_CONFIG, undefined).environment,
+    environment: loadEnvironment(files, config, undefined).environment,
     builtImages: builtImageFinder(files)(application.path),
   })
   const choice =

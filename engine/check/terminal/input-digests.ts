@@ -15,14 +15,15 @@ function readOnly(files: Files): ShellFiles {
 const digestAt = (files: ShellFiles, path: string): string =>
   sha256(JSON.stringify([files.read(path), files.list(path)]))
 
-/** A read-only view, which adds to `digests` each path that is read or listed. */
+/** A read-only view, which adds to `digests` each path that is read, listed or found missing, such as that of a Config. */
 export function trackedFiles(files: Files, digests: Record<string, string>): ShellFiles {
   const view = readOnly(files)
   const noted = (path: string): string => {
     digests[path] ??= digestAt(view, path)
     return path
   }
-  return { ...view, read: (path) => view.read(noted(path)), list: (path) => view.list(noted(path)) }
+  const stat: ShellFiles['stat'] = (path) => view.stat(path) ?? view.stat(noted(path))
+  return { ...view, stat, read: (path) => view.read(noted(path)), list: (path) => view.list(noted(path)) }
 }
 
 export function haveInputsChanged(files: Files, digests: InputDigests): boolean {

@@ -1,4 +1,4 @@
-/** Keeps the values of Secrets out of what `kubefold check` prints in the terminal. */
+/** Keeps the values of Secrets out of what `kubefold check --each` prints in the terminal. */
 import type { CommandResult } from '../../shell/command.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
 import { fileText } from '../load/files/text.ts'

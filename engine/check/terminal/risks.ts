@@ -8,8 +8,6 @@ import { runStatements } from '../report/risks/run-wording.ts'
 import { verdictOfRisks } from '../report/risks/verdict.ts'
 import { findAllRisks, type RiskOptions } from '../risks/find-risks.ts'
 
-const NO_CONFIG = 'Only the kubefold that you install on your computer reads the answers in kubefold.yaml.\n'
-
 export function printRisks(files: FileTree, options: RiskOptions, verbose: boolean): CommandResult {
   const { paths, showsAll } = options
   const { run } = findAllRisks(files, options)
@@ -17,8 +15,5 @@ export function printRisks(files: FileTree, options: RiskOptions, verbose: boole
   const nextStep =
     paths.length === 1 && hasOneTestedApplication(run) ? firstCheckStep(pathArgument(paths[0]!)) : undefined
   const text = runText(run, runStatements(run, verdict), { verbose, showsAll, nextStep })
-  const asks = run.reports
-    .flatMap(({ risks }) => risks)
-    .some(({ condition }) => condition?.question && text.includes(condition.question.text))
-  return { out: text + (asks ? NO_CONFIG : ''), code: verdict.exit }
+  return { out: text, code: verdict.exit }
 }

@@ -7,7 +7,6 @@
 import { raiseRefusal } from '../../std/notice.ts'
 import { EPOCH } from '../../std/time.ts'
 import {
-  absolutePath,
   type CommandHost,
   type CommandResult,
   type FileStat,
@@ -17,33 +16,17 @@ import {
   statFailure,
 } from '../command.ts'
 import { formatPermissions } from '../modes.ts'
+import { realPath } from '../real-path.ts'
 import { decodeEscapes, joinLines, parseArguments, usageError } from './arguments.ts'
 import { baseName, commandWithOptions, forEachOperand, pathIn, TYPE_CHARS } from './files.ts'
 import { strftime } from './strftime.ts'
 
 const linkAt = ({ files }: CommandHost, path: string): string | undefined => files.stat(path)?.target
 
-/** More symlinks than this indicate a loop. */
-const MAX_SYMLINKS = 40
-
-/** Resolves all symlinks in a path. */
-function realPath(host: CommandHost, path: string, links = 0): string | undefined {
-  let at = ''
-  let remaining = path.split('/').filter(Boolean)
-  while (remaining.length > 0) {
-    const next = `${at}/${remaining[0]}`
-    remaining = remaining.slice(1)
-    const target = linkAt(host, next)
-    if (target === undefined) at = next
-    else if (links > MAX_SYMLINKS) return undefined
-    else return realPath(host, [absolutePath(at || '/', target), ...remaining].join('/'), links + 1)
-  }
-  return at || '/'
-}
-
 /** With -e the file must exist, and -s keeps symlinks. */
 function resolvePath(host: CommandHost, name: string, flags: ReadonlySet<string>): string | undefined {
-  const path = flags.has('s') && host.argv[0] === 'realpath' ? pathIn(host, name) : realPath(host, pathIn(host, name))
+  const path =
+    flags.has('s') && host.argv[0] === 'realpath' ? pathIn(host, name) : realPath(host.files, pathIn(host, name))
   return path !== undefined && flags.has('e') && !host.files.stat(path) ? undefined : path
 }
 

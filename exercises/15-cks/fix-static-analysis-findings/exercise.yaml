@@ -15,8 +15,8 @@ tasks:
     weight: 3
     check:
       all:
-        - { command: kubefold check scene/web.yaml, contains: all ready, message: broken }
-        - { command: kubefold check scene/web.yaml, contains: "warning:", not: true, message: findings }
+        - { command: kubefold check scene/web.yaml, contains: Passed, message: broken }
+        - { command: "kubefold check scene/web.yaml --fail-on advice | grep warning:", contains: "warning:", not: true, message: findings }
         - command: kubectl create --dry-run=client -f scene/web.yaml -o yaml | grep -E 'hostNetwork. true|privileged. true|hostPath.$' | wc -l | sed 's/.*/found=&./'
           contains: found=0.
           message: file-unsafe

@@ -32,7 +32,7 @@ tasks:
       en: "`catalog` has three Pods, and a new one needs ten seconds to become ready. A Check deletes up to three, a second or more apart, and expects that at least <<needed>> are always ready. How many faults does the counterexample have after shrinking?"
       zh-cn: "`catalog` 有三个 Pod，新 Pod 需要十秒才能就绪。一个 Check 最多删除三个 Pod，间隔至少一秒，并期望始终至少有 <<needed>> 个就绪。收缩之后，反例中有几个故障？"
     run: |
-      kubefold check scene/check.yaml > report.txt  # exit 1
+      kubefold check scene/check.yaml --verbose > report.txt  # exit 1
       echo faults=$(grep -c 'fault: PodDeletion' report.txt)
     options: [faults=1, faults=2, faults=3]
     cases:

@@ -39,10 +39,10 @@ tasks:
           expect:
           - always: answers('http://catalog/')
     prompt:
-      en: "Your program `catalog` needs 15 seconds to start. Its Deployment has a preStop sleep, but no probe. A Check restarts it, expects that it always answers, and <<what>>. What is the result?"
-      zh-cn: "你的程序 `catalog` 启动需要 15 秒。它的 Deployment 有 preStop 暂停，但没有探针。一个 Check 重启它，期望它始终有响应，并且<<what>>。结果如何？"
+      en: "Your program `catalog` needs 15 seconds to start. Its Deployment has a preStop sleep, but no probe. A Check restarts it, expects that it always answers, and <<what>>. What is the result with `--fail-on warning`?"
+      zh-cn: "你的程序 `catalog` 启动需要 15 秒。它的 Deployment 有 preStop 暂停，但没有探针。一个 Check 重启它，期望它始终有响应，并且<<what>>。加上 `--fail-on warning` 运行，结果如何？"
     run: |
-      kubefold check scene/check.yaml > report.txt; echo exit=$?
+      kubefold check scene/check.yaml --fail-on warning > report.txt; echo exit=$?
     options:
       - { output: exit=0, en: The Check passes., zh-cn: Check 通过。 }
       - { output: exit=1, en: "The Check fails, because requests are refused.", zh-cn: Check 失败，因为有请求被拒绝。 }

@@ -5,10 +5,14 @@ import type { Tone } from '#shared/object-card.ts'
 import type { GraphNode } from '../../../../engine/check/model/graph-result.ts'
 import type { ApplicationResult, ObjectResult, Report } from '../../../../engine/check/model/report.ts'
 import { environmentsByImportance } from '../../../../engine/check/report/results/importance.ts'
+import {
+  outcomeCounts,
+  type ShownOutcome,
+  shownOutcome,
+} from '../../../../engine/check/report/wording/coverage-wording.ts'
+import { applicationText } from '../../../../engine/check/report/wording/wording.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
-import { outcomeCounts, type ShownOutcome, shownOutcome } from '../coverage-wording.ts'
-import { applicationText } from '../wording.ts'
 import { badge, folded, panel, placeOf, type Section, table } from './elements.ts'
 import type { FindingLinks } from './findings.ts'
 import { graphFigure, marksOf } from './graph.ts'

@@ -8,10 +8,10 @@ import { type Skipped, skipReasonText } from '../../../../engine/check/model/app
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { countsOf } from '../../../../engine/check/report/results/counts.ts'
 import { allAccepted } from '../../../../engine/check/report/results/findings.ts'
+import { acceptedText } from '../../../../engine/check/report/wording/coverage-wording.ts'
+import { assumptionGroups, skippedText, skippedWithoutGaps } from '../../../../engine/check/report/wording/wording.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { capitalize } from '../../../../engine/std/sentences.ts'
-import { acceptedText } from '../coverage-wording.ts'
-import { assumptionGroups, skippedText, skippedWithoutGaps } from '../wording.ts'
 import { list, panel, placeOf, type Section, table } from './elements.ts'
 import { findingTitle, levelBadge } from './findings.ts'
 

@@ -22,7 +22,14 @@ import {
 } from '../../../../engine/check/model/check-result.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { checkRestsOn } from '../../../../engine/check/report/results/rests-on.ts'
-import { expectationLevel, expectationTitle, onOneLine, outsideFilesText, restsOnLines, stepLines } from '../wording.ts'
+import {
+  expectationLevel,
+  expectationTitle,
+  onOneLine,
+  outsideFilesText,
+  restsOnLines,
+  stepLines,
+} from '../../../../engine/check/report/wording/wording.ts'
 import { counterexamplePlayer, foldedCharts } from './counterexample.ts'
 import { badge, LEVEL_TONES, list, panel, placeOf, type Section, table } from './elements.ts'
 import type { FindingLinks } from './findings.ts'

@@ -4,8 +4,7 @@ import { el } from '#shared/markup.ts'
 import type { Tone } from '#shared/object-card.ts'
 import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/model/change-result.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
-import { counted } from '../../../../engine/std/plural.ts'
-import { byUrgency, changesOnlyVersionLabels } from '../plan-lines.ts'
+import { byUrgency, changesOnlyVersionLabels } from '../../../../engine/check/report/wording/plan-lines.ts'
 import {
   type ChangedApplication,
   changedApplications,
@@ -18,7 +17,8 @@ import {
   requestsText,
   restartText,
   steadyText,
-} from '../plan-wording.ts'
+} from '../../../../engine/check/report/wording/plan-wording.ts'
+import { counted } from '../../../../engine/std/plural.ts'
 import { badge, folded, list, panel, placeOf, type Section } from './elements.ts'
 import { replicaCharts } from './replica-chart.ts'
 

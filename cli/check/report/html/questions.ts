@@ -4,7 +4,7 @@ import { el } from '#shared/markup.ts'
 import { awaitsAnswer } from '../../../../engine/check/model/grade.ts'
 import { answerLines, awaitingText, reasonText } from '../../../../engine/check/report/results/question-wording.ts'
 import type { OpenQuestion } from '../../../../engine/check/report/results/questions.ts'
-import type { ReadableReport } from '../wording.ts'
+import type { ReadableReport } from '../../../../engine/check/report/wording/wording.ts'
 import { list, panel, placeOf, type Section } from './elements.ts'
 import { findingTitle } from './findings.ts'
 

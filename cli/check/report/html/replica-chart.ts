@@ -5,9 +5,9 @@ import { timeTicks } from '#shared/format.ts'
 import { el } from '#shared/markup.ts'
 import type { ReplicaSeries } from '../../../../engine/check/model/scenario-result.ts'
 import { durationText } from '../../../../engine/check/model/simulated-time.ts'
+import { shortList } from '../../../../engine/check/report/wording/wording.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import type { Millis } from '../../../../engine/std/time.ts'
-import { shortList } from '../wording.ts'
 import { folded, table } from './elements.ts'
 
 const WIDTH = 340

@@ -7,7 +7,6 @@ import { scenarioCoverageLines } from '../../../../engine/check/findings/scenari
 import type { ApplicationResult, Report } from '../../../../engine/check/model/report.ts'
 import type { WorkloadOutcome } from '../../../../engine/check/model/scenario-result.ts'
 import { scenariosRestOn } from '../../../../engine/check/report/results/rests-on.ts'
-import { counted } from '../../../../engine/std/plural.ts'
 import {
   isDisrupted,
   nameInEnvironment,
@@ -15,7 +14,8 @@ import {
   restsOnLines,
   SCENARIO_LEGEND,
   scenarioTable,
-} from '../wording.ts'
+} from '../../../../engine/check/report/wording/wording.ts'
+import { counted } from '../../../../engine/std/plural.ts'
 import { badge, list, panel, type Section, table } from './elements.ts'
 import { replicaCharts } from './replica-chart.ts'
 

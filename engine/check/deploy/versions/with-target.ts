@@ -1,6 +1,6 @@
 /**
  * Makes `kubefold check` validate manifests against the target version, and plans substitutes that the simulated API server accepts. Only
- * the command and the library import this file, so that the browser course does not download the version table. A substitute lacks the
+ * whole checks import this file, so that the simulation of a Check does not need the version table. A substitute lacks the
  * fields that the target version drops, and those that the simulated version does not have. `run.ts` puts this stage into the Config.
  */
 

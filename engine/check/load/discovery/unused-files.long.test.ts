@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { leftOutLines } from '../../../../cli/check/report/coverage-wording.ts'
-import { verdictText } from '../../../../cli/check/report/wording.ts'
 import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { check } from '../../../library/check.ts'
 import { coverageOf } from '../../report/results/coverage.ts'
 import { coverageProblem } from '../../report/results/coverage-problem.ts'
+import { leftOutLines } from '../../report/wording/coverage-wording.ts'
+import { verdictText } from '../../report/wording/wording.ts'
 import { checkYaml, HOLDS } from '../../specs/fixtures.ts'
 import { configMap } from './fixtures.ts'
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { leftOutLines } from '../../../../cli/check/report/coverage-wording.ts'
-import { scopeText, verdictText } from '../../../../cli/check/report/wording.ts'
 import { ACCEPTORS, BLOCKERS, checkBehind, FAILURES } from '../../../../tests/helpers/accepted-errors.ts'
 import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { coverageOf } from '../results/coverage.ts'
 import { applicationOutcome } from '../results/environments.ts'
 import { exitCodeOf } from '../results/exit-code.ts'
 import { allAssumptions, allFindings } from '../results/findings.ts'
+import { leftOutLines } from '../wording/coverage-wording.ts'
+import { scopeText, verdictText } from '../wording/wording.ts'
 
 const MISSING_CONFIG_MAP = BLOCKERS['a missing ConfigMap']
 const OOM_KILL = FAILURES['an OOM kill']

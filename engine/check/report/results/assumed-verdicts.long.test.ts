@@ -1,7 +1,7 @@
 /** A passing result names the assumptions that it rests on, and an expectation about a made-up value is undecided. */
 import { expect, test } from 'vitest'
-import { restsOnLines } from '../../../../cli/check/report/wording.ts'
 import { checkFiles } from '../../../../tests/helpers/check-files.ts'
+import { restsOnLines } from '../wording/wording.ts'
 import { reportJson } from './json.ts'
 import { checkRestsOn } from './rests-on.ts'
 

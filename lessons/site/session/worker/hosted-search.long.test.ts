@@ -45,7 +45,7 @@ test.each([
   ['kubefold check app --mutate --find-fixes', /cannot be combined with --find-fixes.*exit 2/s],
   [
     '(cat app/check.yaml; echo; echo kind: Check) > c.yaml; cp one.yaml web.yaml; kubefold check c.yaml',
-    /duplicate key.*1 broken.*exit 1/s,
+    /1 broken.*duplicate key.*exit 1/s,
   ],
   ['kubefold check missing.yaml', /no file or folder.*exit 2/s],
 ])('the host gives the same output for: %s', (command, expected) => {

@@ -1,11 +1,11 @@
 /** Builds the code frame of a finding: the source lines around it, with the key or value in question marked. */
 
-import { isAboutSecret } from '../../../engine/check/model/baseline-id.ts'
-import type { Finding } from '../../../engine/check/model/finding.ts'
-import { MASK } from '../../../engine/check/model/secrets.ts'
-import { isSeparator } from '../../../engine/check/report/mask/mask-source.ts'
-import { printable } from '../../printable.ts'
-import type { SourceLines } from './source-lines.ts'
+import { printable } from '../../../std/printable.ts'
+import { isAboutSecret } from '../../model/baseline-id.ts'
+import type { Finding } from '../../model/finding.ts'
+import { MASK } from '../../model/secrets.ts'
+import { isSeparator } from '../mask/mask-source.ts'
+import type { SourceLines } from '../wording/source-lines.ts'
 import type { Colorize, TextStyle } from './style.ts'
 
 const LINES_BEFORE = 2

@@ -2,14 +2,15 @@
  * Decides where a report for people shows the findings that await an answer: each below one of its questions, and not among the other
  * findings. Any of them may be a real error, so only those in files that may not be in use are ever left out.
  */
-import type { Finding } from '../../../engine/check/model/finding.ts'
-import { findingKey } from '../../../engine/check/model/finding-level.ts'
-import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
-import { isAwaited } from '../../../engine/check/report/results/question-wording.ts'
-import { isLikely, mayBeUnused, type OpenQuestion } from '../../../engine/check/report/results/questions.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from '../../../engine/std/plural.ts'
+
+import { groupBy } from '../../../std/group-by.ts'
+import { counted } from '../../../std/plural.ts'
+import type { Finding } from '../../model/finding.ts'
+import { findingKey } from '../../model/finding-level.ts'
+import { awaitsAnswer } from '../../model/grade.ts'
+import type { Report } from '../../model/report.ts'
+import { isAwaited } from '../results/question-wording.ts'
+import { isLikely, mayBeUnused, type OpenQuestion } from '../results/questions.ts'
 import { groupedByCause, ruleCounts } from './causes.ts'
 import type { ReadableReport } from './wording.ts'
 

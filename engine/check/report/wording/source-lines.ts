@@ -3,20 +3,19 @@
  * base.
  */
 
-import { STDIN_NAME } from '../../../engine/check/load/files/discovery-context.ts'
-import { decodeText } from '../../../engine/check/load/files/text.ts'
-import { NO_SECRETS } from '../../../engine/check/load/secrets/secrets.ts'
-import type { Base, SourceBase } from '../../../engine/check/model/base.ts'
-import { type FileTree, isFile } from '../../../engine/check/model/file-tree.ts'
-import type { Finding } from '../../../engine/check/model/finding.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
-import type { Secrets } from '../../../engine/check/model/secrets.ts'
-import { maskSource, type QuotableSource } from '../../../engine/check/report/mask/mask-source.ts'
-import { presumesUnderstanding } from '../../../engine/check/report/mask/understood.ts'
-import { allAccepted, allFindings } from '../../../engine/check/report/results/findings.ts'
-import { lazy, lazyTable } from '../../../engine/std/cache.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { diskFiles } from '../../disk/files.ts'
+import { lazy, lazyTable } from '../../../std/cache.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { STDIN_NAME } from '../../load/files/discovery-context.ts'
+import { decodeText } from '../../load/files/text.ts'
+import { NO_SECRETS } from '../../load/secrets/secrets.ts'
+import type { Base, SourceBase } from '../../model/base.ts'
+import { type FileTree, isFile } from '../../model/file-tree.ts'
+import type { Finding } from '../../model/finding.ts'
+import type { Report } from '../../model/report.ts'
+import type { Secrets } from '../../model/secrets.ts'
+import { maskSource, type QuotableSource } from '../mask/mask-source.ts'
+import { presumesUnderstanding } from '../mask/understood.ts'
+import { allAccepted, allFindings } from '../results/findings.ts'
 
 /** The text as it is. A report quotes it only through `lineReader`. */
 export type ReadSource = (file: string) => string | undefined
@@ -31,12 +30,12 @@ function readText(files: FileTree, file: string): string | undefined {
 }
 
 export const sourceReader =
-  (stdin: string | Uint8Array = '', files: FileTree = diskFiles, base?: Base): ReadSource =>
+  (stdin: string | Uint8Array | undefined, files: FileTree, base?: Base): ReadSource =>
   (file) => {
     const path = base && 'files' in base ? base.pathOf(file) : undefined
     if (path !== undefined) return readText((base as SourceBase).files, path)
     if (file !== STDIN_NAME) return readText(files, file)
-    return typeof stdin === 'string' ? stdin : decodeText(stdin)
+    return typeof stdin === 'object' ? decodeText(stdin) : (stdin ?? '')
   }
 
 export type SourceLines = (file: string) => QuotableSource

@@ -1,6 +1,8 @@
 /** Formats the verified fixes for the terminal. */
-import type { Fix, ShownPatch } from '../../../engine/check/model/fix-result.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+
+import { printable } from '../../../std/printable.ts'
+import type { Fix, ShownPatch } from '../../model/fix-result.ts'
+import type { Report } from '../../model/report.ts'
 import {
   type FixItem,
   fixTitle,
@@ -10,8 +12,7 @@ import {
   searchSummaryLines,
   unfixedItem,
   verificationLines,
-} from '../../../engine/check/report/results/fix-wording.ts'
-import { printable } from '../../printable.ts'
+} from '../results/fix-wording.ts'
 import type { Colorize, TextStyle } from './style.ts'
 
 type Lines = readonly string[]

@@ -1,28 +1,26 @@
 /** Formats the results of scenarios, Checks and `--search-values` for the terminal. */
+
+import { printable, printableLines } from '../../../std/printable.ts'
 import {
   faultCoverageLines,
   KIND_COLUMNS,
   kindRows,
   omittedKindLines,
-} from '../../../engine/check/findings/checks/fault-coverage-text.ts'
-import { limitFailureLines, limitLines } from '../../../engine/check/findings/checks/limit-text.ts'
-import { heldTrafficLines } from '../../../engine/check/findings/checks/traffic-results.ts'
-import { scenarioCoverageLines } from '../../../engine/check/findings/scenarios/coverage-text.ts'
+} from '../../findings/checks/fault-coverage-text.ts'
+import { limitFailureLines, limitLines } from '../../findings/checks/limit-text.ts'
+import { heldTrafficLines } from '../../findings/checks/traffic-results.ts'
+import { scenarioCoverageLines } from '../../findings/scenarios/coverage-text.ts'
 import {
   type CheckResult,
   type ExpectationResult,
   summarizeCheck,
   verdictDetailLines,
   verdictWithCondition,
-} from '../../../engine/check/model/check-result.ts'
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
-import type { WorkloadOutcome } from '../../../engine/check/model/scenario-result.ts'
-import { type AssumedSubjects, checkRestsOn, scenariosRestOn } from '../../../engine/check/report/results/rests-on.ts'
-import { printable, printableLines } from '../../printable.ts'
-import type { Colorize, TextStyle } from './style.ts'
-import { SUGGESTIONS_LEGEND, suggestionLines } from './suggestions.ts'
-import { sign } from './text-applications.ts'
-import type { FindingStyle, Paragraph } from './text-findings.ts'
+} from '../../model/check-result.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
+import type { WorkloadOutcome } from '../../model/scenario-result.ts'
+import { type AssumedSubjects, checkRestsOn, scenariosRestOn } from '../results/rests-on.ts'
+import { SUGGESTIONS_LEGEND, suggestionLines } from '../wording/suggestions.ts'
 import {
   expectationLevel,
   expectationTitle,
@@ -35,7 +33,10 @@ import {
   SCENARIO_LEGEND,
   scenarioTable,
   stepLines,
-} from './wording.ts'
+} from '../wording/wording.ts'
+import { sign } from './applications.ts'
+import type { FindingStyle, Paragraph } from './findings.ts'
+import type { Colorize, TextStyle } from './style.ts'
 
 type Cell = readonly [text: string, tone?: TextStyle]
 

@@ -1,5 +1,8 @@
 /** Builds the phrases that describe a plan, which each report format then escapes. */
 
+import { groupBy } from '../../../std/group-by.ts'
+import { counted } from '../../../std/plural.ts'
+import { quantityText } from '../../../std/quantity.ts'
 import type {
   ChangePlan,
   ChangeResult,
@@ -9,15 +12,12 @@ import type {
   PermissionChange,
   Requests,
   Restart,
-} from '../../../engine/check/model/change-result.ts'
-import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
-import { closesNeededConnection } from '../../../engine/check/report/plan/connection-order.ts'
-import { countActions } from '../../../engine/check/report/results/counts.ts'
-import { importanceRank } from '../../../engine/check/report/results/importance.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from '../../../engine/std/plural.ts'
-import { quantityText } from '../../../engine/std/quantity.ts'
+} from '../../model/change-result.ts'
+import { levelOf } from '../../model/finding-level.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
+import { closesNeededConnection } from '../plan/connection-order.ts'
+import { countActions } from '../results/counts.ts'
+import { importanceRank } from '../results/importance.ts'
 import { nameInEnvironment, roundedTime } from './wording.ts'
 
 export type ChangedApplication = ApplicationResult & { readonly change: ChangeResult }

@@ -1,13 +1,14 @@
 /** Formats findings for the terminal. Each is explained once, and similar ones get one line each. */
-import { evidenceOf, type Finding, fixLabelOf, placeText, replayHelpOf } from '../../../engine/check/model/finding.ts'
-import { bySeverity, findingKey, levelOf } from '../../../engine/check/model/finding-level.ts'
-import { unique } from '../../../engine/std/lists.ts'
-import { counted } from '../../../engine/std/plural.ts'
-import { printable, printableLines } from '../../printable.ts'
+
+import { unique } from '../../../std/lists.ts'
+import { counted } from '../../../std/plural.ts'
+import { printable, printableLines } from '../../../std/printable.ts'
+import { evidenceOf, type Finding, fixLabelOf, placeText, replayHelpOf } from '../../model/finding.ts'
+import { bySeverity, findingKey, levelOf } from '../../model/finding-level.ts'
+import type { SourceLines } from '../wording/source-lines.ts'
+import { fixOrRemedyOf } from '../wording/wording.ts'
 import { codeFrame, excerptOf } from './code-frame.ts'
-import type { SourceLines } from './source-lines.ts'
 import type { Colorize } from './style.ts'
-import { fixOrRemedyOf } from './wording.ts'
 
 /** Lines that are printed together. Blocks are separated by an empty line. */
 export type Paragraph = readonly string[]

@@ -3,17 +3,18 @@
  * deliberate. It takes one line for each rule, so that it does not bury the findings that predict a failure. So do unconfirmed warnings,
  * which depend on something that the checker cannot see. A finding that awaits an answer is neither: see `awaiting.ts`.
  */
-import { type Finding, headline, placeText } from '../../../engine/check/model/finding.ts'
-import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import { isUnconfirmed, whyNotDeployed } from '../../../engine/check/model/grade.ts'
-import type { GraphNode } from '../../../engine/check/model/graph-result.ts'
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
-import { countsAsAdvice, mayBeShortened } from '../../../engine/check/report/results/advice.ts'
-import { questionsOf } from '../../../engine/check/report/results/questions.ts'
-import { selfContainedOffer } from '../../../engine/check/report/results/self-contained-offer.ts'
-import { ruleNamed } from '../../../engine/check/rules/registry.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from '../../../engine/std/plural.ts'
+
+import { groupBy } from '../../../std/group-by.ts'
+import { counted } from '../../../std/plural.ts'
+import { type Finding, headline, placeText } from '../../model/finding.ts'
+import { levelOf } from '../../model/finding-level.ts'
+import { isUnconfirmed, whyNotDeployed } from '../../model/grade.ts'
+import type { GraphNode } from '../../model/graph-result.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
+import { ruleNamed } from '../../rules/registry.ts'
+import { countsAsAdvice, mayBeShortened } from '../results/advice.ts'
+import { questionsOf } from '../results/questions.ts'
+import { selfContainedOffer } from '../results/self-contained-offer.ts'
 import { rankedFindings } from './causes.ts'
 import { exceededThreshold, type ReadableReport } from './wording.ts'
 

@@ -3,34 +3,34 @@
  * findings, scenarios, Checks (whose expectations are `held` or `broken`) and assumptions.
  */
 
-import type { Skipped } from '../../../engine/check/model/application.ts'
-import type { Assumption, AssumptionTopic } from '../../../engine/check/model/assumption.ts'
-import type { CheckResult, ExpectationResult } from '../../../engine/check/model/check-result.ts'
-import { type Finding, fixLabelOf } from '../../../engine/check/model/finding.ts'
-import { type Level, levelOf } from '../../../engine/check/model/finding-level.ts'
-import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
-import type { ApplicationResult, FailureThreshold, ObjectResult, Report } from '../../../engine/check/model/report.ts'
-import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/model/scenario-result.ts'
-import { isScenarioRule } from '../../../engine/check/model/scenario-rule.ts'
-import { countFindings, type FindingCounts } from '../../../engine/check/report/results/counts.ts'
+import { formatDuration } from '../../../std/duration.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { counted } from '../../../std/plural.ts'
+import { printableLines } from '../../../std/printable.ts'
+import type { Millis } from '../../../std/time.ts'
+import type { Skipped } from '../../model/application.ts'
+import type { Assumption, AssumptionTopic } from '../../model/assumption.ts'
+import type { CheckResult, ExpectationResult } from '../../model/check-result.ts'
+import { type Finding, fixLabelOf } from '../../model/finding.ts'
+import { type Level, levelOf } from '../../model/finding-level.ts'
+import { awaitsAnswer } from '../../model/grade.ts'
+import type { ApplicationResult, FailureThreshold, ObjectResult, Report } from '../../model/report.ts'
+import type { ScenarioResult, WorkloadOutcome } from '../../model/scenario-result.ts'
+import { isScenarioRule } from '../../model/scenario-rule.ts'
+import { countFindings, type FindingCounts } from '../results/counts.ts'
 import {
   checkedObjectsOf,
   coverageOf,
   isWorkload,
   simulatedWorkloadsOf,
   uncheckedWorkloadsOf,
-} from '../../../engine/check/report/results/coverage.ts'
-import { applicationOutcome } from '../../../engine/check/report/results/environments.ts'
-import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
-import { allAssumptions, allFindings } from '../../../engine/check/report/results/findings.ts'
-import { assumptionText, onOneLine, restsOnLines, shortList } from '../../../engine/check/report/results/phrases.ts'
-import { awaitingText, questionLines } from '../../../engine/check/report/results/question-wording.ts'
-import { type OpenQuestion, questionsAwaitedBy } from '../../../engine/check/report/results/questions.ts'
-import { formatDuration } from '../../../engine/std/duration.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from '../../../engine/std/plural.ts'
-import type { Millis } from '../../../engine/std/time.ts'
-import { printableLines } from '../../printable.ts'
+} from '../results/coverage.ts'
+import { applicationOutcome } from '../results/environments.ts'
+import { outcomeAt } from '../results/exit-code.ts'
+import { allAssumptions, allFindings } from '../results/findings.ts'
+import { assumptionText, onOneLine, restsOnLines, shortList } from '../results/phrases.ts'
+import { awaitingText, questionLines } from '../results/question-wording.ts'
+import { type OpenQuestion, questionsAwaitedBy } from '../results/questions.ts'
 
 export { assumptionText, onOneLine, restsOnLines, shortList }
 

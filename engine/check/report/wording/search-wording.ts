@@ -3,10 +3,11 @@
  *
  * That flag renders a chart with generated values to find some that fail.
  */
-import type { Report } from '../../../engine/check/model/report.ts'
-import type { ValuesSearch } from '../../../engine/check/model/values-result.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from '../../../engine/std/plural.ts'
+
+import { groupBy } from '../../../std/group-by.ts'
+import { counted } from '../../../std/plural.ts'
+import type { Report } from '../../model/report.ts'
+import type { ValuesSearch } from '../../model/values-result.ts'
 
 export const searchTitle = ({ name, environment }: ValuesSearch): string =>
   environment === undefined ? name : `${name} in ${environment}`

@@ -3,10 +3,10 @@
  * Nothing is built or rendered.
  */
 
-import { decodeText } from '../../engine/check/load/files/text.ts'
-import { type FileTree, isFolder, sortedNames } from '../../engine/check/model/file-tree.ts'
-import { join } from '../../engine/check/model/paths.ts'
-import { YAML_LIMIT } from '../../engine/std/yaml.ts'
+import { YAML_LIMIT } from '../../std/yaml.ts'
+import { decodeText } from '../load/files/text.ts'
+import { type FileTree, isFolder, sortedNames } from '../model/file-tree.ts'
+import { join } from '../model/paths.ts'
 
 const ENDINGS = ['.yaml', '.yml', '.json']
 

@@ -2,13 +2,14 @@
  * Formats the plans of `kubefold check --base REF` for the terminal. Like `terraform plan`, a plan lists what the
  * change from the old revision REF would create, update, delete and restart in one application.
  */
-import type { Report } from '../../../engine/check/model/report.ts'
-import { counted } from '../../../engine/std/plural.ts'
-import { printable } from '../../printable.ts'
-import { limitsAt, PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from './plan-lines.ts'
-import { planCounts, plannedApplications, planTitle } from './plan-wording.ts'
+
+import { counted } from '../../../std/plural.ts'
+import { printable } from '../../../std/printable.ts'
+import type { Report } from '../../model/report.ts'
+import { limitsAt, PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from '../wording/plan-lines.ts'
+import { planCounts, plannedApplications, planTitle } from '../wording/plan-wording.ts'
+import type { FindingStyle, Paragraph } from './findings.ts'
 import type { Colorize, TextStyle } from './style.ts'
-import type { FindingStyle, Paragraph } from './text-findings.ts'
 
 /** The plans are shortened until they have at most this many lines. */
 const MAX_LINES = 80

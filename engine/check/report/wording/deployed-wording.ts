@@ -1,10 +1,11 @@
 /** Says what a check took to be deployed, and why. */
-import { evidenceText, isDeployed } from '../../../engine/check/model/deployment-evidence.ts'
-import type { Doubt } from '../../../engine/check/model/doubt.ts'
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
-import { byImportance } from '../../../engine/check/report/results/importance.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from '../../../engine/std/plural.ts'
+
+import { groupBy } from '../../../std/group-by.ts'
+import { counted } from '../../../std/plural.ts'
+import { evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
+import type { Doubt } from '../../model/doubt.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
+import { byImportance } from '../results/importance.ts'
 import { withoutUnchanged } from './plan-wording.ts'
 import { shortList } from './wording.ts'
 

@@ -3,17 +3,17 @@
  * findings (problems that the user suppressed). Several report formats share them, and each escapes them itself.
  */
 
-import type { CheckResult } from '../../../engine/check/model/check-result.ts'
-import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
-import { minorText, SIMULATED_MINOR } from '../../../engine/check/model/kubernetes-version.ts'
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
-import { isOpenExpectation, type LeftOut } from '../../../engine/check/report/results/coverage.ts'
-import { type ApplicationOutcome, applicationOutcome } from '../../../engine/check/report/results/environments.ts'
-import { runVerdictOf } from '../../../engine/check/report/results/exit-code.ts'
-import { allAccepted } from '../../../engine/check/report/results/findings.ts'
-import { gapsToMention, phraseWithNames } from '../../../engine/check/report/results/questions.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { counted } from '../../../engine/std/plural.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { counted } from '../../../std/plural.ts'
+import type { CheckResult } from '../../model/check-result.ts'
+import { awaitsAnswer } from '../../model/grade.ts'
+import { minorText, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
+import { isOpenExpectation, type LeftOut } from '../results/coverage.ts'
+import { type ApplicationOutcome, applicationOutcome } from '../results/environments.ts'
+import { runVerdictOf } from '../results/exit-code.ts'
+import { allAccepted } from '../results/findings.ts'
+import { gapsToMention, phraseWithNames } from '../results/questions.ts'
 import { shortList } from './wording.ts'
 
 /** Empty if no version was given. */

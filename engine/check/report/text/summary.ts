@@ -1,24 +1,24 @@
 /** The end of the short text report: what was checked, assumed and left out, in a line or a few for each topic, and the verdict. */
 
-import { HIDDEN_BY_GITIGNORE } from '../../../engine/check/model/application.ts'
-import type { Assumption, AssumptionTopic } from '../../../engine/check/model/assumption.ts'
-import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
-import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
-import type { LeftOut } from '../../../engine/check/report/results/coverage.ts'
-import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
-import { allAccepted, allAssumptions } from '../../../engine/check/report/results/findings.ts'
-import { unconfirmedReplicaLines } from '../../../engine/check/report/results/fix-wording.ts'
-import { byImportance } from '../../../engine/check/report/results/importance.ts'
-import { gapsToMention } from '../../../engine/check/report/results/questions.ts'
-import { ASSUMPTION_CLAUSES, subjectsByTopic } from '../../../engine/check/report/results/rests-on.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { sum, unique } from '../../../engine/std/lists.ts'
-import { counted } from '../../../engine/std/plural.ts'
-import { printable } from '../../printable.ts'
-import { type AdviceLine, adviceLines, quotingLines, unconfirmedLines } from './advice.ts'
-import { withoutAwaiting } from './awaiting.ts'
-import { rankedFindings, ruleCounts } from './causes.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { sum, unique } from '../../../std/lists.ts'
+import { counted } from '../../../std/plural.ts'
+import { printable } from '../../../std/printable.ts'
+import { HIDDEN_BY_GITIGNORE } from '../../model/application.ts'
+import type { Assumption, AssumptionTopic } from '../../model/assumption.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
+import { levelOf } from '../../model/finding-level.ts'
+import type { Report } from '../../model/report.ts'
+import type { LeftOut } from '../results/coverage.ts'
+import { outcomeAt } from '../results/exit-code.ts'
+import { allAccepted, allAssumptions } from '../results/findings.ts'
+import { unconfirmedReplicaLines } from '../results/fix-wording.ts'
+import { byImportance } from '../results/importance.ts'
+import { gapsToMention } from '../results/questions.ts'
+import { ASSUMPTION_CLAUSES, subjectsByTopic } from '../results/rests-on.ts'
+import { type AdviceLine, adviceLines, quotingLines, unconfirmedLines } from '../wording/advice.ts'
+import { withoutAwaiting } from '../wording/awaiting.ts'
+import { rankedFindings, ruleCounts } from '../wording/causes.ts'
 import {
   acceptedText,
   leftOutLine,
@@ -29,15 +29,15 @@ import {
   problemText,
   versionText,
   withOutcome,
-} from './coverage-wording.ts'
-import { deployedLines } from './deployed-wording.ts'
-import { baseText, withoutUnchanged } from './plan-wording.ts'
-import { searchLines } from './search-wording.ts'
+} from '../wording/coverage-wording.ts'
+import { deployedLines } from '../wording/deployed-wording.ts'
+import { baseText, withoutUnchanged } from '../wording/plan-wording.ts'
+import { searchLines } from '../wording/search-wording.ts'
+import { withoutSuggestions } from '../wording/suggestions.ts'
+import { type ReadableReport, scopeText, shortList, skippedWithoutGaps, verdictText } from '../wording/wording.ts'
+import type { Paragraph } from './findings.ts'
+import { minorQuestionLines } from './questions.ts'
 import type { Colorize } from './style.ts'
-import { withoutSuggestions } from './suggestions.ts'
-import type { Paragraph } from './text-findings.ts'
-import { minorQuestionLines } from './text-questions.ts'
-import { type ReadableReport, scopeText, shortList, skippedWithoutGaps, verdictText } from './wording.ts'
 
 const MAX_LINES_OF_TOPIC = 3
 /** A line gives up names and details until it is no longer than this. */

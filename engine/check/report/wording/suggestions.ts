@@ -1,8 +1,8 @@
 /** Sets the suggestions of `--search-values` apart from the other findings, and gives each one line. Each format escapes the lines. */
-import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
-import { isSuggestion } from '../../../engine/check/model/grade.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
-import { allFindings } from '../../../engine/check/report/results/findings.ts'
+import { type Finding, placeText } from '../../model/finding.ts'
+import { isSuggestion } from '../../model/grade.ts'
+import type { Report } from '../../model/report.ts'
+import { allFindings } from '../results/findings.ts'
 import { headline, onOneLine } from './wording.ts'
 
 export const SUGGESTIONS_LEGEND = 'These failures may be caused by the values that were tried. They never fail the run.'

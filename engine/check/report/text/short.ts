@@ -3,32 +3,31 @@
  * explanation) and lists the others. It grows beyond the screen rather than leave an error out.
  */
 
-import { stripVTControlCharacters } from 'node:util'
-import { isConditionalVerdict } from '../../../engine/check/findings/checks/check-conditional.ts'
-import { checkTimeBudgetRule } from '../../../engine/check/findings/checks/check-time-budget.ts'
-import type { CheckResult } from '../../../engine/check/model/check-result.ts'
-import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
-import { countFindings } from '../../../engine/check/report/results/counts.ts'
-import type { EnvironmentResult } from '../../../engine/check/report/results/environments.ts'
-import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
-import { allFindings } from '../../../engine/check/report/results/findings.ts'
-import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { sum } from '../../../engine/std/lists.ts'
-import { counted } from '../../../engine/std/plural.ts'
-import { printable } from '../../printable.ts'
-import { withAwaitingRemoved } from './awaiting.ts'
-import { type CauseGroup, causesOf, reachText, ruleCounts, sectionOf } from './causes.ts'
-import { listedName, outcomeCounts, withOutcome } from './coverage-wording.ts'
-import { withoutUnchanged } from './plan-wording.ts'
-import type { Colorize } from './style.ts'
-import { withoutSuggestions } from './suggestions.ts'
-import { applicationHeading, sign } from './text-applications.ts'
-import { explained, type FindingStyle, indented, oneLine, type Paragraph, repeats } from './text-findings.ts'
-import { checkBlock, scenarioBlocks, suggestionBlock } from './text-runs.ts'
-import { withRunsToldOnce } from './told-once.ts'
-import { failsOnWarnings, isDisrupted, type ReadableReport, shortList } from './wording.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { sum } from '../../../std/lists.ts'
+import { counted } from '../../../std/plural.ts'
+import { printable } from '../../../std/printable.ts'
+import { isConditionalVerdict } from '../../findings/checks/check-conditional.ts'
+import { checkTimeBudgetRule } from '../../findings/checks/check-time-budget.ts'
+import type { CheckResult } from '../../model/check-result.ts'
+import { levelOf } from '../../model/finding-level.ts'
+import type { Report } from '../../model/report.ts'
+import { countFindings } from '../results/counts.ts'
+import type { EnvironmentResult } from '../results/environments.ts'
+import { outcomeAt } from '../results/exit-code.ts'
+import { allFindings } from '../results/findings.ts'
+import { environmentsByImportance } from '../results/importance.ts'
+import { withAwaitingRemoved } from '../wording/awaiting.ts'
+import { type CauseGroup, causesOf, reachText, ruleCounts, sectionOf } from '../wording/causes.ts'
+import { listedName, outcomeCounts, withOutcome } from '../wording/coverage-wording.ts'
+import { withoutUnchanged } from '../wording/plan-wording.ts'
+import { withoutSuggestions } from '../wording/suggestions.ts'
+import { withRunsToldOnce } from '../wording/told-once.ts'
+import { failsOnWarnings, isDisrupted, type ReadableReport, shortList } from '../wording/wording.ts'
+import { applicationHeading, sign } from './applications.ts'
+import { explained, type FindingStyle, indented, oneLine, type Paragraph, repeats } from './findings.ts'
+import { checkBlock, scenarioBlocks, suggestionBlock } from './runs.ts'
+import { type Colorize, withoutColors } from './style.ts'
 
 const SCREEN = { rows: 30, columns: 100 }
 /** So many causes of a failure are explained even if they do not fit. */
@@ -41,7 +40,7 @@ const MAX_TABLES = 5
 /** The rows that the blocks take on the screen, with wrapped lines and the empty ones between blocks. */
 function rowCount(blocks: readonly Paragraph[]): number {
   const lines = blocks.flatMap((block) => (block.length > 0 ? ['', ...block] : [])).slice(1)
-  return sum(lines.map((line) => Math.ceil(stripVTControlCharacters(line).length / SCREEN.columns) || 1))
+  return sum(lines.map((line) => Math.ceil(withoutColors(line).length / SCREEN.columns) || 1))
 }
 
 /** Whether the cause keeps the run from passing: it is an error or an inconclusive result. */

@@ -1,20 +1,15 @@
 /** Prints the questions of a report for the terminal, each with the findings that await its answer. */
-import type { Finding } from '../../../engine/check/model/finding.ts'
-import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
-import {
-  answerLines,
-  awaitingText,
-  isAwaited,
-  questionLine,
-  reasonText,
-} from '../../../engine/check/report/results/question-wording.ts'
-import type { OpenQuestion } from '../../../engine/check/report/results/questions.ts'
-import { counted } from '../../../engine/std/plural.ts'
-import { printable } from '../../printable.ts'
-import { isWorthALine, listingOf, minorQuestions } from './awaiting.ts'
-import { ruleCounts } from './causes.ts'
-import { explained, type FindingStyle, indented, oneLine, type Paragraph } from './text-findings.ts'
-import type { ReadableReport } from './wording.ts'
+
+import { counted } from '../../../std/plural.ts'
+import { printable } from '../../../std/printable.ts'
+import type { Finding } from '../../model/finding.ts'
+import { awaitsAnswer } from '../../model/grade.ts'
+import { answerLines, awaitingText, isAwaited, questionLine, reasonText } from '../results/question-wording.ts'
+import type { OpenQuestion } from '../results/questions.ts'
+import { isWorthALine, listingOf, minorQuestions } from '../wording/awaiting.ts'
+import { ruleCounts } from '../wording/causes.ts'
+import type { ReadableReport } from '../wording/wording.ts'
+import { explained, type FindingStyle, indented, oneLine, type Paragraph } from './findings.ts'
 
 const MAX_QUESTIONS = 5
 const MAX_FINDINGS_OF_QUESTION = 5

@@ -1,8 +1,8 @@
 /** Turns a plan into diff-like lines, which the text and Markdown reports escape and print. */
 
-import type { ChangeResult, FieldChange, ObjectChange } from '../../../engine/check/model/change-result.ts'
-import { closesNeededConnection } from '../../../engine/check/report/plan/connection-order.ts'
-import { counted } from '../../../engine/std/plural.ts'
+import { counted } from '../../../std/plural.ts'
+import type { ChangeResult, FieldChange, ObjectChange } from '../../model/change-result.ts'
+import { closesNeededConnection } from '../plan/connection-order.ts'
 import {
   connectionText,
   fieldText,

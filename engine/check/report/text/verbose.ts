@@ -1,25 +1,19 @@
 /** The text report with `--verbose`, which leaves nothing out. */
 
-import { assumeLine, WHICH_NODES } from '../../../engine/check/findings/doubts.ts'
-import { skipReasonText } from '../../../engine/check/model/application.ts'
-import { placeText } from '../../../engine/check/model/finding.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
-import { allAccepted } from '../../../engine/check/report/results/findings.ts'
-import { groupBy } from '../../../engine/std/group-by.ts'
-import { capitalize } from '../../../engine/std/sentences.ts'
-import { printable } from '../../printable.ts'
-import { withoutAwaiting } from './awaiting.ts'
-import { acceptedText, leftOutLines, versionText, withOutcome } from './coverage-wording.ts'
-import { deployedLines } from './deployed-wording.ts'
-import { baseText, withoutUnchanged } from './plan-wording.ts'
-import { searchLines, unreachedLines, unreachedTitle } from './search-wording.ts'
-import type { Colorize } from './style.ts'
-import { withoutSuggestions } from './suggestions.ts'
-import { applicationBlocks } from './text-applications.ts'
-import { type FindingStyle, findingFormatter, type Paragraph } from './text-findings.ts'
-import { minorQuestionBlocks } from './text-questions.ts'
-import { checkBlock, scenarioBlocks, suggestionBlock } from './text-runs.ts'
-import { verdictLines } from './text-summary.ts'
+import { groupBy } from '../../../std/group-by.ts'
+import { printable } from '../../../std/printable.ts'
+import { capitalize } from '../../../std/sentences.ts'
+import { assumeLine, WHICH_NODES } from '../../findings/doubts.ts'
+import { skipReasonText } from '../../model/application.ts'
+import { placeText } from '../../model/finding.ts'
+import type { Report } from '../../model/report.ts'
+import { allAccepted } from '../results/findings.ts'
+import { withoutAwaiting } from '../wording/awaiting.ts'
+import { acceptedText, leftOutLines, versionText, withOutcome } from '../wording/coverage-wording.ts'
+import { deployedLines } from '../wording/deployed-wording.ts'
+import { baseText, withoutUnchanged } from '../wording/plan-wording.ts'
+import { searchLines, unreachedLines, unreachedTitle } from '../wording/search-wording.ts'
+import { withoutSuggestions } from '../wording/suggestions.ts'
 import {
   type AssumptionGroup,
   assumptionGroups,
@@ -28,7 +22,13 @@ import {
   scopeText,
   skippedText,
   skippedWithoutGaps,
-} from './wording.ts'
+} from '../wording/wording.ts'
+import { applicationBlocks } from './applications.ts'
+import { type FindingStyle, findingFormatter, type Paragraph } from './findings.ts'
+import { minorQuestionBlocks } from './questions.ts'
+import { checkBlock, scenarioBlocks, suggestionBlock } from './runs.ts'
+import type { Colorize } from './style.ts'
+import { verdictLines } from './summary.ts'
 
 const LIST_WIDTH = 110
 const MAX_SINGLE_LINES = 4

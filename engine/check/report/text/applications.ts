@@ -3,14 +3,14 @@
  * environment).
  */
 
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
-import { environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
-import { printable } from '../../printable.ts'
-import { applicationLabel } from './application-label.ts'
-import { outcomeCounts, shownOutcome } from './coverage-wording.ts'
+import { printable } from '../../../std/printable.ts'
+import type { ApplicationResult, Report } from '../../model/report.ts'
+import { environmentsByImportance } from '../results/importance.ts'
+import { applicationLabel } from '../wording/application-label.ts'
+import { outcomeCounts, shownOutcome } from '../wording/coverage-wording.ts'
+import { applicationText } from '../wording/wording.ts'
+import type { findingFormatter, Paragraph } from './findings.ts'
 import type { Colorize, TextStyle } from './style.ts'
-import type { findingFormatter, Paragraph } from './text-findings.ts'
-import { applicationText } from './wording.ts'
 
 const SIGNS: Readonly<Partial<Record<TextStyle, string>>> = { passed: '✓', error: '✗', inconclusive: '?', note: '=' }
 
