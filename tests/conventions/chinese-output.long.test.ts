@@ -151,9 +151,16 @@ function patternsIn(path: string): readonly string[] {
 /** A value, a plural ending, or the punctuation at which one file often continues the text of another. */
 const GAP = / *(?:\{[n*,.;]?\}|\(s\)|[:.] |[()]) */
 
-/** A report may capitalise a text, or print it without the marks of code. */
+/** A report may change the case of a text's first letter, or print it without the marks of code. */
 const withVariants = (text: string): readonly string[] =>
-  text.includes(' ') ? [text, text.replaceAll('`', ''), text.charAt(0).toUpperCase() + text.slice(1)] : [text]
+  text.includes(' ')
+    ? [
+        text,
+        text.replaceAll('`', ''),
+        text.charAt(0).toUpperCase() + text.slice(1),
+        text.charAt(0).toLowerCase() + text.slice(1),
+      ]
+    : [text]
 
 /** Words that a pattern spells out, but that the engine inserts as values from another file or from the keys of an object. */
 const INSERTED =

@@ -1,4 +1,7 @@
 /** The output of `kubefold check` and `kubefold init` in Chinese: usage errors, the remedies, and the kinds of sentence that the lessons show. */
+import { FINDINGS } from './check-findings.ts'
+import { REPORT } from './check-report.ts'
+import { STORY } from './check-story.ts'
 import { type Patterns, phrasebook, type Translate } from './phrasebook.ts'
 
 /** A caveat follows the advice in a finding, and has a line of its own in the output of --find-fixes. */
@@ -19,10 +22,13 @@ const CAVEATS: Patterns = {
 }
 
 const SENTENCES: Patterns = {
+  // Any other line may be a paragraph whose sentences are phrases.
+  '{.}': '{}',
   'usage: {}': '用法：{}',
   'kubefold: {*}': 'kubefold：{}',
   '{}:{n}: {*}': '{}:{}: {}',
   'Fix: {.}': '修复：{}',
+  'Fix: {*}': '修复：{}',
   'Suggestion (not tried): {.}': '建议（未经验证）：{}',
   'Cause: {.}': '原因：{}',
   'Cause at {}: {.}': '原因（{}）：{}',
@@ -31,11 +37,6 @@ const SENTENCES: Patterns = {
   'No cause was found for this violation.': '没有找到违反条件的原因。',
   'Because: {}': '理由：{}',
   'Note: {.}': '注意：{}',
-  '{n} object(s) applied; {*}.': '已应用{}个对象，{}。',
-  'Pods that start later may run a different version, and a rollback does not restore the old one.':
-    '之后启动的 Pod 可能运行不同的版本，回滚也无法恢复旧版本。',
-  'Only the kubefold that you install on your computer reads {}kubefold.yaml.':
-    '只有安装在你电脑上的 kubefold 才会读取 kubefold.yaml。',
   '{n} violation(s):': '共违反{}次：',
   'Timeline, from when the manifests were ready:': '时间线（从清单就绪时算起）：',
   'Timeline, from the start of the first installation:': '时间线（从首次安装开始时算起）：',
@@ -69,10 +70,6 @@ const SENTENCES: Patterns = {
   '{}container {} is restarted because {*}': '{}容器{}因{}而重启',
   '{}container {} exits with code {n}': '{}容器{}以退出码{}结束',
   'a request to {} failed: {*}': '发往{}的请求失败：{}',
-  'Assumed: {}: runs as a stand-in that starts at once, listens on its ports and passes its probes':
-    '假设：{}以替身程序（stand-in）运行，它立即启动，监听各个端口，探针也都能通过',
-  'Requests fail while the application starts, and a rolling update replaces working Pods with broken ones.':
-    '应用启动期间请求会失败，滚动更新还会用有故障的 Pod 换掉正常的 Pod。',
   'Requests failed for {}.': '请求失败持续了{}。',
   'Requests still failed {} later.': '{}之后，请求仍然失败。',
   'The condition became true {} later.': '{}之后，条件变为真。',
@@ -105,7 +102,6 @@ const SENTENCES: Patterns = {
     '等价的情形共用一次运行，例如其间没有相关变化的几个时刻。',
   'Equivalent cases, such as moments with no relevant change between them, share a run. {*}':
     '等价的情形共用一次运行，例如其间没有相关变化的几个时刻。{}',
-  'Check {}: {,}; {n} run(s).': 'Check {}：{}；共运行{}次。',
   held: '成立（held）',
   'broken: {}': '被违反（broken）：{}',
   'Verified fix for {}': '{}的修复方案（已验证）',
@@ -122,9 +118,6 @@ const SENTENCES: Patterns = {
     '没有添加干扰预算的原因：没有它，这些场景也能通过。如果会连续腾空多个节点，仍建议添加 PodDisruptionBudget。',
   'No spec.replicas: an apply then keeps the scale that the autoscaler has set.':
     '去掉 spec.replicas 的原因：这样应用清单时会保留自动扩缩器设定的副本数。',
-  'There is no broken Check to fix.': '没有需要修复的 Check。',
-  'Not searched: {n} more that are broken. Name their files in another run.':
-    '还有{}个被违反的 Check 没有搜索。请再运行一次，并指定它们的文件。',
   '{}: broken → held': '{}：被违反 → 成立',
   'More replicas: the others serve while one is evicted or lost.':
     '增加副本的原因：一个副本被驱逐或丢失时，其余副本可以继续服务。',
@@ -180,12 +173,18 @@ const SENTENCES: Patterns = {
 }
 
 const PHRASES: Patterns = {
+  // A message follows its object and its field.
+  '{}: {*}': '{}: {}',
+  '--each: there is no Check in {}': '--each：{}中没有 Check',
+  '--fail-on must be error, warning or advice, not {}': '--fail-on 必须是 error、warning 或 advice，不能是{}',
+  'Here, add the chart or the base to your files.': '在这里，请把 chart 或 base 加到你的文件中。',
+  'Here, give the values under "sources" in kubefold.yaml.': '在这里，请在 kubefold.yaml 的 "sources" 下给出 values。',
+  'Here, check one folder at a time, with its nearest kubefold.yaml.':
+    '在这里，请每次检查一个文件夹，它会使用最近的 kubefold.yaml。',
   'unknown flag: {}': '未知的参数{}',
   'there is no file or folder {}': '找不到文件或文件夹{}',
-  'there is no Kubernetes object in {}': '{}中没有 Kubernetes 对象',
   'there are no manifests in {}': '{}中没有清单',
   '--runs must be from 1 to {}': '--runs 必须在 1 到{}之间',
-  '--each needs at least one Check and one file of manifests': '--each 至少需要一个 Check 和一个清单文件',
   '{} cannot be combined with {}, {}. Remove one of the two': '{}不能与{}同时使用，请去掉其中一个',
   '{} needs the kubefold that you install on your computer. {*}': '{}需要安装在你电脑上的 kubefold。{}',
   'init needs the kubefold that you install on your computer to write a file. Here, run: {}':
@@ -202,12 +201,6 @@ const PHRASES: Patterns = {
   'Here, read the output.': '在这里，请直接阅读输出。',
   'Here, run the command on both folders.': '在这里，请对两个文件夹分别运行这条命令。',
   'Here, accept a risk with an annotation.': '在这里，请用注解来接受风险。',
-  'error: Check {}: expectation {}is broken: {}': '错误：Check {}的期望{}被违反：{}',
-  'warning: {}: container {} uses the mutable tag {}, because image {} has no tag {}':
-    '警告：{}的容器{}使用了可变标签{}，因为镜像{}没有写标签{}',
-  'warning: {}: container {} has no readinessProbe, so it receives traffic from Service {} as soon as it starts {}':
-    '警告：{}的容器{}没有 readinessProbe，一启动就会收到来自 Service {}的流量{}',
-  'Add a readinessProbe for the port that the Service targets.': '为 Service 指向的端口添加 readinessProbe。',
   'Cluster Autoscaler cannot remove {}, because {} on it {*}.': 'Cluster Autoscaler 无法移除{}，因为其上的{}{}。',
   'is covered by {}, which allows no eviction': '受{}保护，而该预算不允许任何驱逐',
   'has the annotation {}': '带有注解{}',
@@ -220,8 +213,6 @@ const PHRASES: Patterns = {
   '{} does not tolerate the taint(s) {} of node pool {}.': '{1}不容忍节点池{3}的污点{2}。',
   'Its Pod fits no existing node, and Cluster Autoscaler does not grow that pool for it.':
     '它的 Pod 无法调度到任何现有节点上，Cluster Autoscaler 也不会为它扩容该节点池。',
-  'Container {} of {} has no `preStop` hook, so it exits on SIGTERM while a proxy still sends it requests.':
-    '{2}的容器{1}没有 `preStop` 钩子，收到 SIGTERM 就会退出，而此时代理仍在向它发送请求。',
   '{} has {n} replicas, and loses {n} of them before a replacement is ready.':
     '{}有{}个副本，在替代的 Pod 就绪之前就失去了其中{}个。',
   'After the fault, {} does not know that it has already created a {}, and creates another one under a new name.':
@@ -244,9 +235,6 @@ const PHRASES: Patterns = {
   'the catalogue has no remedy for its workloads': '没有适用于它的工作负载的改动',
   '{} has no workload in manifests, a kustomization or a chart': '{}的清单、kustomization 或 chart 中没有工作负载',
   ...CAVEATS,
-  'Pin a version or a digest.': '请固定版本或摘要。',
-  'all ready': '全部就绪',
-  '{n} not ready': '{}个未就绪',
   'the PodDeletion fault': 'PodDeletion 故障',
   'the kubelet': 'kubelet',
   'it ran out of memory (OOMKilled)': '内存不足（OOMKilled）',
@@ -327,4 +315,8 @@ const REMEDIES: Patterns = {
     '让容器{}的 livenessProbe 改用 tcpSocket，只连接端口{}',
 }
 
-export const translateCheck: Translate = phrasebook(SENTENCES, PHRASES, REMEDIES)
+export const translateCheck: Translate = phrasebook(
+  { ...SENTENCES, ...REPORT.sentences, ...FINDINGS.sentences, ...STORY.sentences },
+  { ...PHRASES, ...REPORT.phrases, ...FINDINGS.phrases, ...STORY.phrases },
+  { ...REMEDIES, ...REPORT.items },
+)

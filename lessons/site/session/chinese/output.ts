@@ -5,7 +5,7 @@
  * A pipe or a file receives the English text. The output of kubectl and other real programs stays in English, as on a
  * real cluster, and so do the tables of `cloud`, which stands for a provider's tool. A line that runs both a command of
  * kubefold and another program is treated like a pipe. Of `kubefold check` and `kubefold risks`, only the kinds of
- * sentence that occur in the lessons are translated.
+ * sentence that occur in the lessons, and in the exercises of the core path, are translated.
  */
 import { type Notice, quotesNotice } from '#engine/std/notice.ts'
 import { textWidth } from '#engine/std/wrap-text.ts'
@@ -44,11 +44,16 @@ const CELL = /(\S+(?: \S+)*)( *)/g
 /** A notice inside other text ends with its line, or with the quotes of a structured log. */
 const EMBEDDED_NOTICE = /(?:This is a stand-in for |\bkubefold[ ':])(?:[^"]|"[^"]*"){1,1000}/
 
+/** A report quotes the line of a file behind its number. */
+const QUOTED_SOURCE = /^ +\d+ \| /
+
 const translateCells = (line: string, translators: readonly Translate[]): string =>
-  line.replace(CELL, (whole, cell: string, gap: string) => {
-    const chinese = translators.map((translate) => translate(cell)).find((text) => text !== cell)
-    return chinese ? chinese + (gap && ' '.repeat(Math.max(2, textWidth(whole) - textWidth(chinese)))) : whole
-  })
+  QUOTED_SOURCE.test(line)
+    ? line
+    : line.replace(CELL, (whole, cell: string, gap: string) => {
+        const chinese = translators.map((translate) => translate(cell)).find((text) => text !== cell)
+        return chinese ? chinese + (gap && ' '.repeat(Math.max(2, textWidth(whole) - textWidth(chinese)))) : whole
+      })
 
 const translateRaised = (line: string, notices: readonly Notice[]): string =>
   notices

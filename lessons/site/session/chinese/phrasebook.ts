@@ -5,7 +5,7 @@
 
 /**
  * Chinese patterns by their English ones. In English, `{}` is any text, which is kept, `{n}` a number, `{*}` a phrase of the same book,
- * `{,}` a list of such phrases, `{.}` several that end in full stops, and `(s)` a plural ending. `{;}` is one or more of the book's items,
+ * `{,}` a list of such phrases, `{.}` several that end in full stops or question marks, and `(s)` a plural ending. `{;}` is one or more of the book's items,
  * between semicolons. Unlike the others, it matches only if the first is known, so a pattern with it needs little fixed text.
  * In Chinese, `{}` takes these values in order, and `{2}` takes the second.
  */
@@ -21,7 +21,7 @@ const TOKEN_SOURCES: Readonly<Record<string, string>> = {
   '{n}': '(\\d[\\d,]*)',
   '{*}': '(.+?)',
   '{,}': '(.+?)',
-  '{.}': '(.+?)',
+  '{.}': '(.+?[.?])',
   '{;}': '(.+?)',
   '(s)': 's?',
 }
@@ -79,10 +79,10 @@ export function phrasebook(sentences: Patterns, phrases: Patterns, items: Patter
         .join('、')
     if (hole === '{.}')
       return text
-        .split(/(?<=\.) /)
+        .split(/(?<=[.?]) /)
         .map(phrase)
         .join(' ')
-        .replaceAll('。 ', '。')
+        .replace(/(?<=[。？]) /g, '')
     if (hole === '{;}') return text.split('; ').map(item).join('；')
     return hole === '{*}' ? phrase(text) : text
   }
