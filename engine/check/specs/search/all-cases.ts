@@ -13,7 +13,7 @@ import type { CheckSearch } from './task.ts'
 import { triedFaultsOf } from './tried-faults.ts'
 
 /** Sums up the runs of one item of an exhaustive search as if they were one run. */
-function itemObserver(task: CheckSearch, result: SearchResult, earlierRuns: number): ItemObserver<RunSummary> {
+function itemObserver(task: CheckSearch, result: SearchResult): ItemObserver<RunSummary> {
   const observed = { ...emptySearchResult(task.check), unmatched: new Set(result.unmatched) }
   const seedsWithFaults = new Set<number>()
   let latest: CheckRun
@@ -26,8 +26,7 @@ function itemObserver(task: CheckSearch, result: SearchResult, earlierRuns: numb
       if (observed.incomplete) return 'incomplete'
       return cameNearDeadline(latest) ? 'near-deadline' : 'passed'
     },
-    report: ({ seed }, planned) =>
-      task.onSearchEvent?.({ type: 'run', run: finishedRunOf(seed, latest), planned: earlierRuns + planned }),
+    report: ({ seed }) => task.onSearchEvent?.({ type: 'run', run: finishedRunOf(seed, latest) }),
     summary: () => ({
       ...summarizeRun(task.check, latest, observed),
       faults: [],
@@ -52,7 +51,7 @@ export function searchAllCases(
     executor,
     batch: { id, timeShares },
     maxRuns: Math.max(0, Math.min(task.runs ?? Infinity, task.stopAfter ?? Infinity) - earlierRuns),
-    newObserver: () => itemObserver(task, result, earlierRuns),
+    newObserver: () => itemObserver(task, result),
     onItem(summary, runs, plannedRuns) {
       if (summary) addRunSummary(check, result, summary)
       result.runs += runs

@@ -16,7 +16,7 @@ export interface FinishedRun {
 export type SearchEvent =
   /** A Check has one search for each value of `forEach`, and a further one after each broken expectation. */
   | { readonly type: 'search'; readonly values: readonly string[]; readonly isFurther: boolean }
-  /** `planned` is the number of runs that the search expects to make. It is not known before the runs with faults. */
+  /** `planned` is the number of runs that a random search expects to make, once it has begun those with faults. An exhaustive search learns its size only as it goes. */
   | { readonly type: 'run'; readonly run: FinishedRun; readonly planned?: number }
 
 /** The plan that repeats a run. It has the faults that took effect, with the targets that they hit. */

@@ -24,7 +24,7 @@ export interface ItemObserver<Summary> {
   /** `near-deadline`: the run has passed, but with little time left. */
   readonly run: (one: Case, checkpoints: Checkpoints<CheckRun>) => 'passed' | 'near-deadline' | 'incomplete' | 'failed'
   /** Reports the latest run as progress. It is not called when a run is repeated. */
-  readonly report?: (one: Case, plannedRuns: number) => void
+  readonly report?: (one: Case) => void
   /** Plain data. It is called after at least one run. */
   readonly summary: () => Summary
 }
@@ -124,17 +124,13 @@ function runItem<Summary>(
 }
 
 /** Reports the first `runsLeft` runs. Further ones do not count. */
-function withReports<Summary>(
-  observer: ItemObserver<Summary>,
-  runsLeft: number,
-  plannedRuns: number,
-): ItemObserver<Summary> {
+function withReports<Summary>(observer: ItemObserver<Summary>, runsLeft: number): ItemObserver<Summary> {
   let made = 0
   return {
     ...observer,
     run(one, checkpoints) {
       const outcome = observer.run(one, checkpoints)
-      if (made++ < runsLeft) observer.report?.(one, plannedRuns)
+      if (made++ < runsLeft) observer.report?.(one)
       return outcome
     },
   }
@@ -156,7 +152,7 @@ function runItems<Summary>(
     ...task.batch,
     count,
     compute: (index): ItemResult<Summary> => ({
-      ...runAt(index, maxRuns, withReports(newObserver(), maxRuns - runs, plannedRuns)).result,
+      ...runAt(index, maxRuns, withReports(newObserver(), maxRuns - runs)).result,
       digest: space.digest,
     }),
     mayBeAbandoned: maxRuns < Infinity,
