@@ -16,12 +16,12 @@ import { derivationOf, listedKind } from '../../causes/breaches/counts.ts'
 import { type ExplanationScope, scopesOf } from '../../explain/explain.ts'
 import {
   asCode,
-  claimPhrase,
   countedList,
   listPhrase,
   phrase,
   precisePercentText,
   quantityPhrase,
+  questionPhrase,
   trafficQueryAt,
   untranslated,
 } from './phrases.ts'
@@ -126,7 +126,7 @@ function comparedValue({ name, args: [left, right] }: Call, { scope, wanted }: S
 function valueOfTest(test: SingleTest): MeasuredValue | undefined {
   const { node, scope, isOfItem } = test
   if (node.kind === 'call' && BOUNDS.has(node.name)) return comparedValue(withConstantLast(node), test)
-  const label = isOfItem ? undefined : claimPhrase(node)
+  const label = isOfItem ? undefined : questionPhrase(node)
   return label && { label, text: String(evaluate(node, scope) === true) }
 }
 

@@ -175,3 +175,28 @@ export function claimPhrase(node: Node): Sentence | undefined {
   const [operand] = node.args
   return isCallOf(node, '!_') && operand?.kind === 'call' ? functionPhrase(operand, false) : functionPhrase(node, true)
 }
+
+function chineseQuestion(node: Node): string | undefined {
+  if (node.kind !== 'call') return '所有对象是否均已就绪'
+  const [first, second, third] = node.args.map((argument) => asCode(stringLiteral(argument) ?? ''))
+  switch (node.name) {
+    case 'answers':
+      return `${first} 是否可访问`
+    case 'reaches':
+      return `${first} 能否访问 ${second}`
+    case 'can':
+      return `${first} 能否对 ${third} 执行 ${second}`
+    case 'lostData':
+      return `${first} 是否丢失了 ${third} 中的数据`
+    case 'rolledOut':
+      return `${first ?? '所有工作负载'} 是否已完成上线`
+    default:
+      return undefined
+  }
+}
+
+/** The label before a yes or a no. English can answer a claim in that way, but Chinese needs a question. */
+export function questionPhrase(node: Node): Sentence | undefined {
+  const claim = claimPhrase(node)
+  return claim && phrase(claim.en, chineseQuestion(node) ?? `是否满足“${claim['zh-cn']}”`)
+}
