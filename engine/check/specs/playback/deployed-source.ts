@@ -11,6 +11,8 @@ import { readCheckFile } from '../file/read-check.ts'
 import { checkWithValues, stepValuesOf } from '../for-each/values.ts'
 import { cachedDeployBySeed, initialStateOf } from '../initial-state.ts'
 import type { LoadedInputs } from '../inputs/inputs.ts'
+import type { InitialState } from '../run/check-run.ts'
+import { installationBefore } from '../run/run.ts'
 import { inputFindingsOf, isReadyToRun, locatorFor, manifestsOfRuns, preventsRun, runCheck } from '../run-check.ts'
 import { prepareTraffic } from '../traffic/prepare.ts'
 import type { RunSetting } from './record/run-verdicts.ts'
@@ -27,6 +29,10 @@ const CACHED_SOURCES = 6
 
 const deployedSources = boundedCache<string, DeployedSource>(CACHED_SOURCES)
 
+/** Manifests that never become ready still have their installation to play, if the API server has accepted them. */
+const breaksInstallation = (check: CheckFile, { rejected }: DeployedCluster, initial: InitialState): boolean =>
+  rejected.length === 0 && installationBefore(check, initial)?.run.violation !== undefined
+
 /** Undefined if no run can start. */
 function deployOptions(given: SourceOptions): DeployedSource | undefined {
   const { check } = readCheckFile(given.manifest.object)
@@ -38,8 +44,9 @@ function deployOptions(given: SourceOptions): DeployedSource | undefined {
   if (findings.some(preventsRun)) return undefined
   const deployed = cachedDeployBySeed(check, inputs, options)(options.seed)
   const traffic = prepareTraffic(check, inputs, deployed, options.environment, locate)
-  if (traffic?.errors.length || !isReadyToRun(deployed, options)) return undefined
+  if (traffic?.errors.length) return undefined
   const initial = { ...initialStateOf(deployed), capacityGuesses: traffic?.capacityGuesses }
+  if (!isReadyToRun(deployed, options) && !breaksInstallation(check, deployed, initial)) return undefined
   return {
     check,
     options,
