@@ -16,6 +16,7 @@ test.each([
   [{ 'promise.yaml': 'title: [' }, /^promise.yaml: line 1: .* closing bracket/],
   [edited('promise.yaml', 'hints', 'hinst'), /^promise.yaml: unknown field "hinst".*"hints"/],
   [edited('promise.yaml', 'mode: read', 'fixed: [db.yaml]'), /"db.yaml" is not in the folder/],
+  [edited('promise.yaml', 'mode: read', 'chart: { label: Shop, good: open }'), /^promise.yaml: chart: .* Give both/],
   [edited('check.yaml', 'exhaustive', 'random'), /^check.yaml: spec.faults: /],
   [edited('check.yaml', 'PodDeletion', 'PodDeleton'), /^check.yaml:7: /],
   [{ 'solution/check.yaml': '' }, /^solution\/check.yaml: the learner cannot edit/],

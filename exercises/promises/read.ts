@@ -50,6 +50,7 @@ const promiseFile = z.strictObject({
   kind: z.literal('Promise'),
   title: sentence,
   also: z.array(sentence).default([]),
+  chart: z.strictObject({ label: sentence, good: sentence.optional(), bad: sentence.optional() }).optional(),
   mode: z.enum(['words', 'read', 'write']).default('read'),
   hints: z.array(sentence).default([]),
   attackHint: sentence.optional(),
@@ -169,6 +170,8 @@ export function readPromise(name: string, written: Files): Read<PromiseFolder> {
       ([folder, repair]) => repairProblems(folder, repair, editable),
     ),
   ]
+  if (!texts.chart?.good !== !texts.chart?.bad)
+    problems.push(`${PROMISE_FILE}: chart: "good" and "bad" name the two levels of the chart. Give both, or neither.`)
   if (mode === 'write' && !condition)
     problems.push(
       `${CHECK_FILE}: spec.expect[0]: with "mode: write", the learner writes this condition. Make it an "always" or a "never" in CEL.`,

@@ -34,12 +34,20 @@ export interface OpenCondition {
   readonly check: { readonly spec: { readonly expect: readonly object[] } }
 }
 
+/** The author's words for what the promise measures. With `good` and `bad`, the chart has those two levels and no number. */
+export interface PromiseChart {
+  readonly label: Sentence
+  readonly good?: Sentence | undefined
+  readonly bad?: Sentence | undefined
+}
+
 export interface PromiseTask {
   /** The name of its folder. */
   readonly name: string
   readonly title: Sentence
   /** The further expectations of the Check in words. They keep a repair from giving up something else. */
   readonly also: readonly Sentence[]
+  readonly chart?: PromiseChart | undefined
   readonly mode: 'words' | 'read' | 'write'
   readonly hints: readonly Sentence[]
   readonly attackHint?: Sentence | undefined
@@ -55,6 +63,14 @@ export interface PromiseTask {
   /** Set in the mode `write`. */
   readonly condition?: OpenCondition | undefined
 }
+
+/** The same promise for a reader who has not met CEL. */
+export const inWords = (task: PromiseTask): PromiseTask => ({
+  ...task,
+  mode: 'words',
+  shownCheck: undefined,
+  condition: undefined,
+})
 
 /** Its id in the learner's progress, in a submission and in a gradebook. */
 export const promiseIdOf = (name: string): string => `promise/${name}`

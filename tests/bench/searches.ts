@@ -1,6 +1,6 @@
 /**
  * Plays each promise in its lesson in Chromium, and runs a long search on the page /checks/. It prints the times as JSON. Before a
- * click, it waits as a reader would, and the workers warm up. The arguments select promises by a part of their path.
+ * click, it waits as a reader would, and the workers warm up, record the likely moves and begin the first search. The arguments select promises by a part of their path.
  */
 import type { Locator, Page } from 'playwright-core'
 import { readPromiseFolder } from '../../exercises/promises/disk.ts'
@@ -88,8 +88,14 @@ async function measurePromise(folder: string): Promise<readonly SearchSample[]> 
     `${GAME} :is([data-tone=changed], .player-mark.is-fault)`,
     `${GAME} .player-mark.is-fault`,
   )
+  // A fault that breaks the promise would replace the button of the search.
+  await buttonIn(page, 'Undo').click()
   await page.waitForTimeout(WARM_UP_MILLIS)
-  const [progress, found] = await timesAfterClick(buttonIn(page, 'Let the search try'), `${VERDICT}.is-idle`, BACK)
+  const [progress, found] = await timesAfterClick(
+    buttonIn(page, 'Let the search try'),
+    `${VERDICT}.is-idle, ${BACK}`,
+    BACK,
+  )
   const [next] = await timesAfterClick(page.locator(NEXT), GAME)
   const [back] = await timesAfterClick(page.locator(BACK), GAME)
   await enterSolution(page, task)

@@ -40,14 +40,13 @@ async function visitPromise(page: Page): Promise<Locator> {
   return page.locator(GAME)
 }
 
-test('a frozen server breaks the promise, and then the search does, and a link leads to its lesson on the core path', async () => {
+test('a frozen server breaks the promise, and a link leads to its lesson on the core path', async () => {
   const { page, complaints } = await site.open('/', { width: 1366, height: 768 })
   const game = await visitPromise(page)
   const { height } = (await game.boundingBox())!
   await game.locator('.drawing [aria-haspopup]').click()
   await game.getByRole('menuitem', { name: 'Freeze' }).click()
   await game.getByText('You broke it.').waitFor()
-  await game.getByRole('button', { name: 'Let the search try' }).click()
   const link = game.getByRole('link', { name: 'Learn to repair it' })
   await link.waitFor()
   expect((await game.boundingBox())!.height).toBe(height)

@@ -3,6 +3,9 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { openCatalog } from '../../cli/grade/catalog.ts'
+import { readPromiseFolder } from '../../exercises/promises/disk.ts'
+import type { Files } from '../../exercises/promises/task.ts'
+import { HOME_PROMISE } from '../../lessons/site/features/promises/catalogue.ts'
 import { holdWorkers } from './held-workers.ts'
 import { type PageOptions, recordTexts, SITE, type Site, seriousViolations, startSite } from './site.ts'
 
@@ -44,6 +47,7 @@ test('the keyboard breaks a promise with two faults, between which the time wait
   await shows('Time waits for you')
   await drain('node-2')
   await shows('Broken')
+  expect(await game.locator('.player-actions .main').textContent()).toBe('Repair it')
   expect(await game.locator('.player-value').textContent()).toBe('0')
   expect(await overflow()).toEqual([0, 0])
   expect(await seriousViolations(page)).toEqual([])
@@ -73,8 +77,10 @@ test('the first promise is played on a phone in Chinese, without CEL or guards',
   await game.getByRole('menuitem', { name: '卡死' }).tap()
   await shows('被打破')
   expect(await overflow()).toEqual([0, 0])
-  await press('自动搜索')
-  await game.locator('.player-moment').waitFor()
+  expect(await game.locator('.player-legend').textContent()).toBe('茶店 无响应')
+  await press('修复它')
+  await press('测试修复')
+  await shows('你还没有修改文件')
   await press('更多')
   await game.locator('.live-terminal').waitFor()
   expect(await game.locator('.player-cause').count()).toBe(0)
@@ -84,6 +90,46 @@ test('the first promise is played on a phone in Chinese, without CEL or guards',
   await press('文件')
   expect(await game.textContent()).not.toContain('check.yaml')
   expect(await seriousViolations(page)).toEqual([])
+  expect(complaints).toEqual([])
+})
+
+test('a promise is broken, a repair that never starts is played, and then the same attack fails', async () => {
+  const { task, mistakes } = readPromiseFolder(HOME_PROMISE)
+  const { page, complaints, game, press, shows, overflow } = await openPromise('/pods/probes/', LAPTOP)
+  const testRepair = async (repair: Files) => {
+    await press('Repair it')
+    await game.locator('.cm-content').fill(repair['web.yaml'])
+    await press('Test the repair')
+  }
+  await game.locator('.drawing [aria-haspopup]').click()
+  await game.getByRole('menuitem', { name: 'Freeze' }).click()
+  await testRepair(mistakes['mistakes/no-startup-probe'])
+  await shows('the application does not start')
+  await shows('liveness probe')
+  await game.locator('.player-moment').waitFor()
+  expect(await overflow()).toEqual([0, 0])
+  await testRepair(mistakes['mistakes/wrong-port'])
+  await shows(task.also[1].en)
+  expect(await game.locator('.player-title').textContent()).toBe(task.title.en)
+  expect(await game.locator('.player-verdict').textContent()).toBe('Repair failed')
+  await testRepair(task.solution)
+  await game.getByText('This time the attack failed').waitFor()
+  await shows('Promise kept')
+  expect(await game.locator('.player-mark.is-fault').count()).toBe(1)
+  expect(await game.locator('.player-line.is-former').count()).toBe(1)
+  expect(await overflow()).toEqual([0, 0])
+  expect(await seriousViolations(page)).toEqual([])
+  await press('Undo')
+  await shows('You can attack your repair too')
+  await page.goto(new URL('/skills/', page.url()).href)
+  await page.getByText(/Promises\s1\/1/).waitFor()
+  expect(complaints).toEqual([])
+})
+
+test('a lesson of the core path shows a promise of a later lesson without its condition', async () => {
+  const { complaints, game, shows } = await openPromise('/workloads/rollouts/', LAPTOP)
+  await shows('Click a Pod')
+  expect(await game.locator('.promise-says').count()).toBe(0)
   expect(complaints).toEqual([])
 })
 
@@ -132,19 +178,16 @@ test('a promise is written, broken by the search, and repaired, and the work sur
   // The home page counts only the promises of the learner's path.
   await page.evaluate(() => localStorage.setItem('kubefold.path', '"testing"'))
   await page.goto(new URL('/', page.url()).href)
-  await page.locator(`i.is-done[data-exercise="${ID}"]`).waitFor({ state: 'attached' })
+  await page.locator(`.module.is-current i.is-done[data-exercise="${ID}"]`).waitFor({ state: 'attached' })
   expect(complaints).toEqual([])
 })
 
 test('a learner who is stuck on a condition gets hints, is told about a missing has(), and can stop a search and skip', async () => {
-  const { page, complaints, game, press, shows, overflow } = await openPromise(
-    '/troubleshooting/broken-workloads/',
-    LAPTOP,
-  )
+  const { page, complaints, game, press, shows, overflow } = await openPromise('/beyond/write-the-grader/', LAPTOP)
   await press('Hint')
   await press('Hint')
   await game.getByText('One answer is').waitFor()
-  await game.locator('.cm-content').fill('pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 2))')
+  await game.locator('.cm-content').fill('pods.all(p, p.status.containerStatuses.size() > 0)')
   expect(await overflow()).toEqual([0, 0])
   const releaseSearch = await holdWorkers(page, '"type":"start"')
   await press('Test the condition')
@@ -154,6 +197,6 @@ test('a learner who is stuck on a condition gets hints, is told about a missing 
   await shows('could not be evaluated')
   await press('Edit the condition')
   await press('Skip')
-  await shows('You have 2 faults')
+  await shows('Click a Pod')
   expect(complaints).toEqual([])
 })

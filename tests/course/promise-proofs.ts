@@ -13,12 +13,12 @@ import { solutionMutantsOf } from './promise-mutants.ts'
 export function provePromises(chapter: string): void {
   for (const path of promiseFoldersOf(chapter)) {
     const folder = readPromiseFolder(path)
-    const { name, title, also, hints, attackHint = [], conditionHint = [] } = folder.task
+    const { name, title, also, chart = {}, hints, attackHint = [], conditionHint = [] } = folder.task
     describe(promiseIdOf(name), () => {
       test('its lesson shows it in both languages', () => {
         for (const file of ['en.mdx', 'zh-cn.mdx'])
           expect(readFileSync(join(path, '../..', file), 'utf8')).toContain(`<BreakPromise name="${name}" />`)
-        for (const text of [title, also, hints, attackHint, conditionHint].flat())
+        for (const text of [title, also, Object.values(chart), hints, attackHint, conditionHint].flat())
           expect(text['zh-cn']).not.toBe(text.en)
       })
       for (const proof of promiseProofsOf(folder)) test(proof.title, () => expect(proof.run().problems).toEqual([]))

@@ -27,6 +27,8 @@ export interface MeasuredValue {
   /** A `share` is from 0 to 1, and a `rate` is per second. */
   readonly unit?: 'share' | 'millis' | 'rate' | 'requests'
   readonly threshold?: Threshold
+  /** The words for the texts `true` and `false`, in place of yes and no. */
+  readonly answers?: { readonly yes: Sentence; readonly no: Sentence }
 }
 
 export interface PropertyState {

@@ -127,7 +127,7 @@ export function ticksOf({ knots, positionOf }: Axis, run: RecordedRun, gap: numb
 }
 
 /** A stretch of the axis is marked as shortened if it has this many times more time to a pixel than another. */
-const SHORTENED = 4
+const SHORTENED = 2
 const LEAST_SHORTENED_TIME: Millis = 10_000
 
 /** The middles of the stretches between two ticks in which the axis skips much time. */

@@ -1,6 +1,6 @@
 /** What the card leaves out: the whole cause, the cure, and every property with its values at the cursor. */
 import { type ComponentChildren, h } from 'preact'
-import type { Cure, PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { Cure, MeasuredValue, PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
 import { el, prose } from '../markup.ts'
 import { expectationsOf, propertyStateAt } from './run.ts'
 import { proseWithPods } from './short-names.ts'
@@ -43,14 +43,12 @@ function propertyBlock({ frame, strings }: DetailsProps, property: PropertyTrack
   const { language, verdicts, states, answers } = strings
   const { title, verdict, says, reason } = property
   const { type, values } = propertyStateAt(property, frame)
-  const words = new Map([
-    ['true', answers.yes],
-    ['false', answers.no],
-  ])
-  const facts = [
-    states[type],
-    ...values.map(({ label, text }) => strings.valued(label[language], words.get(text) ?? text)),
-  ]
+  const wordsOf = ({ text, answers: own }: MeasuredValue): string => {
+    if (text !== 'true' && text !== 'false') return text
+    const answer = text === 'true' ? 'yes' : 'no'
+    return own?.[answer][language] ?? answers[answer]
+  }
+  const facts = [states[type], ...values.map((value) => strings.valued(value.label[language], wordsOf(value)))]
   return el(
     `div.player-property.is-${VERDICT_LOOKS[verdict]}`,
     el('p', el('b', verdicts[verdict]), ' · ', prose(title[language])),

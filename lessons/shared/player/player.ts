@@ -5,7 +5,7 @@
 import { type ComponentChildren, h } from 'preact'
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
-import { el } from '../markup.ts'
+import { el, prose } from '../markup.ts'
 import { axisOf, nearestFrame } from './axis.ts'
 import { Card, type CardProps } from './card.ts'
 import { details } from './details.ts'
@@ -24,6 +24,8 @@ export interface PlayerProps
   readonly origin?: RunOrigin | undefined
   /** The run is out of date, and a new one is on its way. */
   readonly isJudging?: boolean | undefined
+  /** Precedes the sentence under the title. */
+  readonly preface?: string | undefined
   /** Follows the sentence under the title. */
   readonly note?: string | undefined
   /** Replaces the heading that the properties give. */
@@ -97,6 +99,7 @@ export function Player(props: PlayerProps): ComponentChildren {
       property && h(RunChart, { run, before, property, axis, instant, strings, ...(!isStatic && { scrubber }) }),
   )
   const story = run.moments.map((_moment, index) => el('p', momentText(run, index, strings)))
+  const preface = props.preface && el('span.player-preface', prose(props.preface))
   const label = strings.clusterAt(timeText(now, language))
   return h(
     Card,
@@ -106,7 +109,7 @@ export function Player(props: PlayerProps): ComponentChildren {
       verdict: isJudging
         ? { look: 'idle', text: strings.judging }
         : { look: VERDICT_LOOKS[verdict], text: verdictText },
-      lead: !isJudging && [proseWithPods(cause ?? summary, run), note && el('small', note)],
+      lead: !isJudging && [preface, proseWithPods(cause ?? summary, run), note && el('small', note)],
       chart: [charts, isStatic && el('div.player-static', story, render())],
       controls: !isStatic && steppers(run, cursor, strings),
       status: !isStatic && momentText(run, cursor.moment, strings),

@@ -50,8 +50,8 @@ function seriesOfAnswers(
     .find((one) => !held || !broken || answerIn(held, one) !== one.text)
   if (!question) return undefined
   const levels = new Map<string | undefined, Level>([
-    ['true', { value: 1, text: answers.yes }],
-    ['false', { value: 0, text: answers.no }],
+    ['true', { value: 1, text: question.answers?.yes[language] ?? answers.yes }],
+    ['false', { value: 0, text: question.answers?.no[language] ?? answers.no }],
   ])
   return {
     label: (isWatch ? title : question.label)[language],

@@ -27,6 +27,7 @@ import { type ConditionError, conditionErrorOf } from '../conditions/errors.ts'
 import { conditionNamesOf } from '../conditions/names.ts'
 import { type AttackedRun, attackedRunOf } from './attacked-run.ts'
 import { conditionTrack } from './condition-track.ts'
+import { failedRunOf, type Rematch, rematchOf } from './repair-runs.ts'
 import { runLines } from './terminal.ts'
 
 /** What determines a run. */
@@ -155,6 +156,11 @@ export const ANSWERS = {
     (fixed !== undefined && openRun(validSubject({ source: fixed, plan: played.plan }), played.host).hasSecret()),
 
   attack: ({ playback }: Played, period: Millis): AttackedRun => attackedRunOf(playback(), period),
+
+  failedRun: failedRunOf,
+
+  rematch: (played: Played, repaired: CheckSource): Rematch | undefined =>
+    rematchOf(played, validSubject({ source: repaired, plan: played.plan }).source),
 }
 
 export type Answers = typeof ANSWERS

@@ -1,9 +1,11 @@
 /** The cluster runs, and the learner causes faults by clicking its parts. */
 import type { ComponentChildren, JSX } from 'preact'
-import { useRef } from 'preact/hooks'
+import { useMemo, useRef } from 'preact/hooks'
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import { unique } from '#engine/std/lists.ts'
 import type { Drawing } from '#shared/drawing/model.ts'
+import { prose } from '#shared/markup.ts'
 import { timeOnClock } from '#shared/player/axis.ts'
 import { Card, type CardProps } from '#shared/player/card.ts'
 import { brokenPropertyOf } from '#shared/player/run.ts'
@@ -16,7 +18,10 @@ import type { AttackedRun } from '../player/attacked-run.ts'
 import { useAnswer } from '../player/connection.ts'
 import { Waiting } from '../player/parts.tsx'
 import { LIVE_STRINGS } from '../player/strings.ts'
-import { prepareAttack, recordAttack, type Setting } from './setting.ts'
+import { guardSentence } from './breach.ts'
+import { withLabels } from './labels.ts'
+import { prepareAttack, recordAttack, usePreparedAttacks } from './recordings.ts'
+import type { Setting } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 import { withMoves, withTargets } from './targets.ts'
 import { type AttackState, useAttack } from './use-attack.ts'
@@ -32,7 +37,11 @@ export interface AttackProps {
   readonly opening?: AttackedRun | undefined
   /** Replaces what the attack itself has to say. */
   readonly heading?: Heading | undefined
+  /** The run of the same faults before a repair. The chart shows both, and the time then waits for no further fault. */
+  readonly before?: RecordedRun | undefined
   readonly actions: ComponentChildren
+  /** They replace `actions` as soon as the learner has seen these faults break the promise. */
+  readonly actionsWhenBroken?: ComponentChildren
 }
 
 type BoardProps = AttackProps & AttackedRun & { readonly isPending: boolean }
@@ -51,10 +60,14 @@ function headingOf(props: BoardProps, state: AttackState): Heading {
   const strings = PROMISE_STRINGS[language]
   const { verdicts } = PLAYER_STRINGS[language]
   const promise = run.properties[0]!
+  const guard = guardSentence(run, language)
   if (state.phase === 'broken')
     return {
       verdict: { look: 'broken', text: verdicts.broken },
-      lead: proseWithPods(causeOf(run, language) ?? '', run),
+      lead: [
+        guard && <span class="player-preface">{prose(guard)}</span>,
+        proseWithPods(causeOf(run, language) ?? '', run),
+      ],
     }
   if (state.phase === 'ended')
     return {
@@ -69,20 +82,27 @@ function headingOf(props: BoardProps, state: AttackState): Heading {
   }
 }
 
-/** The worker keeps only a few runs. */
-const PREPARED_MOVES = 3
+function statusOf({ setting: { language, budget }, faults, before }: BoardProps, { phase }: AttackState): string {
+  const strings = PROMISE_STRINGS[language]
+  if (phase === 'broken' && faults.length > 0) return strings.youBrokeIt
+  if (before) return phase === 'ended' ? strings.attackFailed : strings.sameAttack
+  return strings.faultsLeft(budget.max - faults.length)
+}
+
+const PREPARED_MENU_ITEMS = 3
 
 /** While the learner reads an open menu, the worker already records the runs that it leads to. */
 function prepareMoves(setting: Setting, { moves, faultsAfter }: AttackState, drawing: Element): void {
   const id = drawing.querySelector('[aria-expanded=true]')?.closest('[data-id]')?.getAttribute('data-id')
-  for (const move of moves.filter(({ part }) => part === id).slice(0, PREPARED_MOVES))
-    prepareAttack(setting, faultsAfter(move))
+  for (const move of moves.filter(({ part }) => part === id).slice(0, PREPARED_MENU_ITEMS))
+    void prepareAttack(setting, faultsAfter(move))
 }
 
 function Board(props: BoardProps): JSX.Element {
-  const { setting, run, offers, faults, heading, actions } = props
-  const { language, budget, showsConditions } = setting
+  const { setting, run, offers, faults, heading, before, actions, actionsWhenBroken } = props
+  const { language, showsConditions } = setting
   const strings = PROMISE_STRINGS[language]
+  const budget = before ? { ...setting.budget, max: faults.length } : setting.budget
   const play = useRef<HTMLButtonElement>(null)
   // The time also waits while the card is hidden, or has an open menu.
   const isHeld = (): boolean =>
@@ -90,6 +110,10 @@ function Board(props: BoardProps): JSX.Element {
   const state = useAttack({ ...props, budget, strings, isHeld })
   const { time, mode, axis, frame, phase, moves, pending, scrubber } = state
   const isBroken = phase === 'broken'
+  const seenBroken = useRef<RecordedRun>()
+  if (isBroken) seenBroken.current = run
+  const isWon = seenBroken.current === run && !props.isPending
+  usePreparedAttacks(setting, setting.isDormant ? [] : moves.map(state.faultsAfter))
   const adapt = (drawing: Drawing): Drawing => withMoves(withTargets(drawing, offers[0] ?? [], strings), moves, pending)
   const onAction = (_part: string, id: string): void => {
     state.make(moves.find((move) => move.id === id)!)
@@ -97,15 +121,14 @@ function Board(props: BoardProps): JSX.Element {
     play.current!.focus({ preventScroll: true })
   }
   const property = (isBroken && brokenPropertyOf(run)) || run.properties[0]!
-  const chart = { run, property, axis, scrubber, instant: time, hidesFuture: !isBroken && phase !== 'ended' }
+  const chart = { run, before, property, axis, scrubber, instant: time, hidesFuture: !isBroken && phase !== 'ended' }
   return (
     <Card
       {...setting}
       {...(heading ?? headingOf(props, state))}
-      title={property.title[language]}
       chart={
         <>
-          {showsConditions && <code class="promise-says">{property.says}</code>}
+          {showsConditions && property === run.properties[0] && <code class="promise-says">{property.says}</code>}
           <RunChart {...chart} strings={PLAYER_STRINGS[language]} />
         </>
       }
@@ -119,8 +142,8 @@ function Board(props: BoardProps): JSX.Element {
           </button>
         </>
       }
-      status={isBroken && faults.length > 0 ? strings.youBrokeIt : strings.faultsLeft(budget.max - faults.length)}
-      actions={actions}
+      status={statusOf(props, state)}
+      actions={(isWon && actionsWhenBroken) || actions}
     >
       <div onFocusIn={({ currentTarget }) => prepareMoves(setting, state, currentTarget)}>
         <RunPicture
@@ -142,7 +165,10 @@ export function Attack(props: AttackProps): JSX.Element {
   const given = faults.length === 0 ? opening : undefined
   const answer = useAnswer(async () => given ?? recordAttack(setting, faults), [faults])
   const shown = given ?? answer.value
-  if (shown) return <Board {...props} {...shown} isPending={!given && answer.isPending} />
+  const run = useMemo(() => shown && withLabels(shown.run, setting.labels), [shown])
+  const before = useMemo(() => props.before && withLabels(props.before, setting.labels), [props.before])
+  if (shown && run)
+    return <Board {...props} {...{ run, before }} offers={shown.offers} isPending={!given && answer.isPending} />
   const retry = answer.error !== undefined && (
     <button type="button" onClick={() => setFaults([])}>
       {LIVE_STRINGS[language].retry}

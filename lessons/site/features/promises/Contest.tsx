@@ -1,4 +1,4 @@
-/** The learner attacks a promise, and then the search does, on the same drawing. */
+/** The learner attacks a promise. If they do not break it, the search does, on the same drawing. */
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { Attack, type AttackProps } from './Attack.tsx'
@@ -8,12 +8,15 @@ import { headingOfTrial, useTrial } from './trial.tsx'
 
 export type Turn = 'attack' | 'search'
 
-interface ContestProps extends Omit<AttackProps, 'heading' | 'actions'> {
+interface ContestProps extends Omit<AttackProps, 'heading' | 'actions' | 'actionsWhenBroken'> {
   readonly turn: Turn
   readonly setTurn: (turn: Turn) => void
-  /** The main button after the search. */
+  /** The main button once the promise is broken. */
   readonly next: ComponentChildren
 }
+
+/** The search begins unseen after this many milliseconds, or with the first fault, so that its result is there when it is asked for. */
+const HEAD_START = 5000
 
 export function Contest({ turn, setTurn, next, ...attack }: ContestProps): JSX.Element {
   const { setting, faults } = attack
@@ -23,7 +26,14 @@ export function Contest({ turn, setTurn, next, ...attack }: ContestProps): JSX.E
   const found = isSearch ? trial.counterexample : undefined
   const search = (): void => void (trial.isRunning || trial.counterexample || trial.start())
   useEffect(() => void (isSearch && search()), [isSearch])
-  useEffect(() => void (faults.length > 0 && trial.search.warm()), [faults.length > 0])
+  useEffect(() => {
+    if (setting.isDormant || isSearch) return undefined
+    const timer = setTimeout(
+      () => trial.search.state.status === 'idle' && trial.start(),
+      faults.length > 0 ? 0 : HEAD_START,
+    )
+    return () => clearTimeout(timer)
+  }, [setting.isDormant, faults.length > 0])
   const isRunning = isSearch && trial.isRunning
   const stop = (): void => {
     trial.search.stop()
@@ -35,6 +45,7 @@ export function Contest({ turn, setTurn, next, ...attack }: ContestProps): JSX.E
     <Attack
       {...attack}
       heading={isSearch ? headingOfTrial(trial, setting.language) : undefined}
+      actionsWhenBroken={isRunning ? undefined : next}
       actions={
         <button type="button" class="main" onClick={isRunning ? stop : start}>
           {isRunning ? strings.stop : strings.stages.search}

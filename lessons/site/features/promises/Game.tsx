@@ -5,18 +5,19 @@ import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import type { AttackedRun } from '../player/attacked-run.ts'
 import { useConnection } from '../player/connection.ts'
 import { Contest, type Turn } from './Contest.tsx'
+import { prepareAttack } from './recordings.ts'
 import { Surface } from './Surface.tsx'
-import { prepareAttack, type Setting } from './setting.ts'
+import type { Setting } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 
-export interface GameProps extends Pick<Setting, 'source' | 'budget' | 'language'> {
+export interface GameProps extends Pick<Setting, 'source' | 'budget' | 'labels' | 'language'> {
   /** The run without faults. */
   readonly opening: AttackedRun
-  /** The main button after the search. */
+  /** The main button once the promise is broken. */
   readonly next: ComponentChildren
 }
 
-export function Game({ source, budget, language, opening, next }: GameProps): JSX.Element {
+export function Game({ source, budget, labels, language, opening, next }: GameProps): JSX.Element {
   const connection = useConnection(language)
   const [turn, setTurn] = useState<Turn>('attack')
   const [faults, setFaults] = useState<readonly PlannedFault[]>([])
@@ -26,7 +27,8 @@ export function Game({ source, budget, language, opening, next }: GameProps): JS
       {PROMISE_STRINGS[language].stages.attack}
     </button>
   )
-  const setting = { source, budget, language, connection, tools, title: opening.run.properties[0]!.title[language] }
+  const title = opening.run.properties[0]!.title[language]
+  const setting = { source, budget, labels, language, connection, tools, title, isDormant: !isNear }
   useEffect(() => void (isNear && prepareAttack(setting, [])), [isNear])
   return (
     <Surface onPointerEnter={() => setNear(true)} onFocusIn={() => setNear(true)}>

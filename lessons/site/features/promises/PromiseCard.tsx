@@ -1,7 +1,7 @@
 /** The card of a promise in a lesson. Its code and its files are loaded when the reader opens it in the workspace. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { type PromiseTask, promiseIdOf } from '#exercises/promises/task.ts'
+import { inWords, type PromiseTask, promiseIdOf } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
 import { readJson } from '../../platform/read-json.ts'
 import { sceneUrl } from '../../platform/scene-url.ts'
@@ -14,6 +14,7 @@ interface PromiseCardProps {
   readonly name: string
   readonly title: string
   readonly language: Language
+  readonly isInWords: boolean
 }
 
 const EN = {
@@ -30,22 +31,27 @@ const ZH_CN: typeof EN = {
 
 const TEXTS = { en: EN, 'zh-cn': ZH_CN } as const
 
-async function loadPromise(name: string, language: Language, onKept: () => void): Promise<() => JSX.Element> {
+async function loadPromise(
+  { name, language, isInWords }: PromiseCardProps,
+  onKept: () => void,
+): Promise<() => JSX.Element> {
   // This keeps the player and the editor out of the bundle that renders the pages.
   if (import.meta.env.SSR) throw new Error('A promise opens only in a browser.')
   const [{ PromiseRoom }, response] = await Promise.all([
     import('./PromiseRoom.tsx'),
     fetch(sceneUrl(promiseIdOf(name))),
   ])
-  const task = await readJson<PromiseTask>(response)
+  const written = await readJson<PromiseTask>(response)
+  const task = isInWords ? inWords(written) : written
   return () => <PromiseRoom task={task} language={language} onKept={onKept} />
 }
 
-export function PromiseCard({ name, title, language }: PromiseCardProps): JSX.Element {
+export function PromiseCard(props: PromiseCardProps): JSX.Element {
+  const { name, title, language } = props
   const texts = TEXTS[language]
   const [isKept, setKept] = useState<boolean>()
   useEffect(() => {
-    const Room = lazyComponent(() => loadPromise(name, language, () => setKept(true)))
+    const Room = lazyComponent(() => loadPromise(props, () => setKept(true)))
     offerPromise({ name, render: () => <Room /> })
     setKept(progressIn(promiseIdOf(name)).done)
   }, [])

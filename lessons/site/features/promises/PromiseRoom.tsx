@@ -5,9 +5,11 @@
  * - In later chapters, the learner first writes the promise as a condition. Hint helps with it, and Skip leads on.
  * - The learner clicks a Pod, a node or a connection, or uses Tab and Enter, and chooses a fault. Time waits whenever
  *   it is their turn. Play and the chart lead to another moment, and Undo takes a fault back.
- * - "Let the search try" has the same faults, and plays the simplest run that it finds to break the promise.
- * - The learner edits the manifests, and adds an object below a line with `---`. "Test the repair" gives another
- *   counterexample or "Promise kept". A search that ends without a verdict does not count.
+ * - As soon as the promise is broken, the main button leads to the repair. Until then it is "Let the search try", which
+ *   has the same faults, and plays the simplest run that it finds to break the promise.
+ * - The learner edits the manifests, and adds an object below a line with `---`. "Test the repair" lets the search
+ *   attack it. A wrong repair is played, also if it never starts. A search that ends without a verdict does not count.
+ * - After "Promise kept", the attack that broke the promise is played against the repair.
  *
  * The browser saves the work. A kept promise counts in the progress, and its repair is handed in with the solutions.
  */
@@ -60,9 +62,9 @@ const VIEWS = { write: WriteStage, attack: ContestStage, search: ContestStage, r
 /** The stages that More leads to. The main button leads to the next one. */
 const DETOURS: Readonly<Record<PromiseStage, readonly PromiseStage[]>> = {
   write: [],
-  attack: ['write', 'repair'],
-  search: ['attack'],
-  repair: ['attack'],
+  attack: ['write'],
+  search: ['write', 'attack'],
+  repair: ['write', 'attack'],
 }
 
 function useWork(name: string): Pick<StageProps, 'work' | 'change'> {
@@ -93,6 +95,7 @@ export function PromiseRoom({ task, language, onKept }: PromiseRoomProps): JSX.E
     connection,
     title: task.title[language],
     budget: task.budget,
+    labels: task.chart,
     showsConditions: task.mode !== 'words',
     panes: [filesPane(strings.files, task, task.files)],
     tools: DETOURS[stage]

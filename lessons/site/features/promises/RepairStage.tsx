@@ -2,19 +2,18 @@
 
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import { isRepair, repairedSource } from '#exercises/promises/task.ts'
 import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { FileListing } from '../player/parts.tsx'
-import type { Bound } from '../search/state.ts'
-import { Attack } from './Attack.tsx'
-import { Counterexample } from './Counterexample.tsx'
+import { playableFaults } from './budget.ts'
+import { FailedRepair, useFailure } from './FailedRepair.tsx'
 import { hintsOfCard } from './hints.tsx'
-import { applicationFiles, filesPane, textPanes } from './panes.tsx'
-import type { Setting, StageProps } from './setting.ts'
+import { Kept } from './Kept.tsx'
+import { applicationFiles, filesPane } from './panes.tsx'
+import { SEED, type StageProps } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 import { findingText, headingOfTrial, obstacleOf, type Trial, useTrial } from './trial.tsx'
 import { hasOutdatedFiles } from './work.ts'
@@ -32,12 +31,14 @@ function hintsOf({ task: { hints, solution }, setting: { language } }: StageProp
 
 interface EditingProps extends StageProps {
   readonly trial: Trial
+  /** The learner has seen a run in which these files fail. */
+  readonly hasFailed: boolean
   readonly onTest: () => void
   readonly onEdit: () => void
 }
 
 function Editing(props: EditingProps): JSX.Element {
-  const { task, setting, work, change, trial, onTest, onEdit } = props
+  const { task, setting, work, change, trial, hasFailed, onTest, onEdit } = props
   const { language, source } = setting
   const strings = PROMISE_STRINGS[language]
   const edit = (path: string, text: string): void => {
@@ -48,14 +49,14 @@ function Editing(props: EditingProps): JSX.Element {
   const isTooLong = !isRepair(work.files)
   const test = (): void => void (trial.isRunning || isTooLong || onTest())
   const files = applicationFiles(source.files)
-  const obstacle = obstacleOf(trial)
+  const obstacle = hasFailed ? undefined : obstacleOf(trial)
   const cited = obstacle && obstacle.file in files ? { ...obstacle, message: findingText(obstacle) } : undefined
   const intro = hasOutdatedFiles(work) ? strings.outdated : prose(strings.repairIntro(task.budget))
   return (
     <Card
       {...setting}
       lead={isTooLong ? strings.tooLong : intro}
-      {...(!trial.counterexample && headingOfTrial(trial, language))}
+      {...(!hasFailed && headingOfTrial(trial, language))}
       {...(cited && { lead: strings.undecidedAt(`${cited.file}:${cited.line}`) })}
       panes={[filesPane(strings.originals, task, task.files)]}
       tools={
@@ -83,41 +84,14 @@ function Editing(props: EditingProps): JSX.Element {
   )
 }
 
-interface KeptProps {
-  readonly setting: Setting
-  readonly bound: Bound
-  readonly actions: ComponentChildren
-}
-
-/** The learner may attack the repaired cluster too. */
-function Kept({ setting, bound, actions }: KeptProps): JSX.Element {
-  const { language, budget, panes = [] } = setting
-  const strings = PROMISE_STRINGS[language]
-  const [faults, setFaults] = useState<readonly PlannedFault[]>([])
-  const heading = { verdict: { look: 'holds', text: strings.kept }, lead: strings.scope(bound.count, budget) } as const
-  const kinds = budget.kinds.map(({ kind, description }) => `${strings.verbs[kind]} · ${description[language]}`)
-  const tried = textPanes(
-    strings.tried,
-    strings.cases,
-    ...kinds,
-    bound.type === 'tried-cases' ? strings.skipped : undefined,
-  )
-  return (
-    <Attack
-      setting={{ ...setting, panes: [...tried, ...panes] }}
-      heading={faults.length === 0 ? heading : undefined}
-      {...{ faults, setFaults, actions }}
-    />
-  )
-}
-
 export function RepairStage(props: StageProps): JSX.Element {
   const { task, work, change } = props
   const strings = PROMISE_STRINGS[props.setting.language]
   const source = repairedSource(task, work.files)
   const setting = { ...props.setting, source, panes: [filesPane(strings.files, task, source.files)] }
   const trial = useTrial(source, `${task.name}/repair`)
-  const { verdict, counterexample, result, search } = trial
+  const { verdict, result, search } = trial
+  const { failure, isPending } = useFailure(setting, trial)
   const [isEditing, setEditing] = useState(false)
   useEffect(() => {
     // The stored search of an attempt that has been erased must not count.
@@ -131,11 +105,19 @@ export function RepairStage(props: StageProps): JSX.Element {
     trial.start()
   }
   const actions = (
-    <button type="button" class={counterexample ? 'main' : ''} onClick={onEdit}>
-      {counterexample ? strings.stages.repair : strings.edit}
+    <button type="button" class={failure ? 'main' : ''} onClick={onEdit}>
+      {failure ? strings.stages.repair : strings.edit}
     </button>
   )
-  if (!isEditing && counterexample) return <Counterexample {...{ setting, actions }} playback={counterexample} />
-  if (!isEditing && verdict === 'kept') return <Kept {...{ setting, actions }} bound={result!.bound!} />
-  return <Editing {...props} {...{ setting, trial, onTest, onEdit }} />
+  const isChanged = Object.keys(work.files).length > 0
+  if (!isEditing && failure) return <FailedRepair {...{ setting, trial, failure, isChanged, actions }} />
+  const attack = {
+    source: props.setting.source,
+    plan: { seed: SEED, faults: playableFaults(work.faults, task.budget) },
+  }
+  const askRematch = () => setting.connection.about(attack)('rematch', source)
+  if (!isEditing && verdict === 'kept') return <Kept {...{ setting, askRematch, actions }} bound={result!.bound!} />
+  // The test goes on until it is known whether there is a run to play.
+  const shown = isPending ? { ...trial, verdict: undefined, isRunning: true } : trial
+  return <Editing {...props} {...{ setting, onTest, onEdit }} trial={shown} hasFailed={failure !== undefined} />
 }

@@ -1,6 +1,6 @@
 /** Finds the promises of the course, for the site's build and the tests. They run in the project's root. */
-import { globSync } from 'node:fs'
-import { basename, dirname, normalize, sep } from 'node:path'
+import { globSync, readFileSync } from 'node:fs'
+import { dirname, normalize, sep } from 'node:path'
 import { lazy } from '#engine/std/cache.ts'
 import { pageIdOf } from '#exercises/page-id.ts'
 import { readPromiseFolder } from '#exercises/promises/disk.ts'
@@ -16,11 +16,29 @@ export const HOME_PROMISE = normalize('lessons/01-pods/probes/promises/stuck-ser
 
 export const lessonOfPromise = (folder: string): string => pageIdOf(folder.split(sep).slice(1, 3).join('/'))
 
-/** The ids of the promises of a lesson, such as `pods/probes`. */
+interface ShownPromise {
+  readonly lesson: string
+  readonly name: string
+  /** The lesson shows no CEL, whatever the mode of the promise is. */
+  readonly isInWords: boolean
+}
+
+/** A lesson may also show a promise whose folder is in another lesson. */
+export const shownPromises = lazy((): readonly ShownPromise[] =>
+  globSync('lessons/[0-9]*/*/en.mdx').flatMap((file) =>
+    [...readFileSync(file, 'utf8').matchAll(/<BreakPromise name="([^"]+)"( inWords)?/g)].map(([, name, words]) => ({
+      lesson: lessonOfPromise(file),
+      name: name!,
+      isInWords: words !== undefined,
+    })),
+  ),
+)
+
+/** The ids of the promises that a lesson shows, such as `pods/probes`. */
 export const promiseIdsIn = (lesson: string): readonly string[] =>
-  allFolders()
-    .filter((folder) => lessonOfPromise(folder) === lesson)
-    .map((folder) => promiseIdOf(basename(folder)))
+  shownPromises()
+    .filter((shown) => shown.lesson === lesson)
+    .map(({ name }) => promiseIdOf(name))
 
 /** By name, in the order of the course. */
 export const coursePromises = lazy((): ReadonlyMap<string, PromiseTask> => {

@@ -27,7 +27,12 @@ export const SAME_TIME: Millis = 0.4
 const REACTION: Millis = 1000
 const KEY_STEP: Millis = 1000
 
-export function paceOf(run: RecordedRun, faults: readonly PlannedFault[], budget: AttackBudget): Pace {
+export function paceOf(
+  run: RecordedRun,
+  faults: readonly PlannedFault[],
+  budget: AttackBudget,
+  before?: RecordedRun,
+): Pace {
   const { period, max } = budget
   const last = faults.at(-1)
   const earliest = faults.length < max ? earliestAfter(last, budget) : Number.POSITIVE_INFINITY
@@ -35,7 +40,7 @@ export function paceOf(run: RecordedRun, faults: readonly PlannedFault[], budget
   const turns = [...reactions, ...(last ? [] : [period])].filter((time) => time <= period)
   const violation = violationFrameOf(run)
   return {
-    axis: axisOf([run], turns),
+    axis: axisOf(before ? [run, before] : [run], turns),
     stops: violation === undefined ? turns : [...turns, instantOf(run, violation)],
     slow: [earliest, period],
   }

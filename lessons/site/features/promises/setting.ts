@@ -1,16 +1,18 @@
 /** What the views of a promise share. */
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { CheckSource, PlannedFault } from '#engine/check/model/run-plan.ts'
-import type { AttackBudget, PromiseTask } from '#exercises/promises/task.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { AttackBudget, PromiseChart, PromiseTask } from '#exercises/promises/task.ts'
 import type { CardProps } from '#shared/player/card.ts'
-import type { AttackedRun } from '../player/attacked-run.ts'
 import type { Connection } from '../player/connection.ts'
 import type { PromiseStage, PromiseWork } from './work.ts'
 
 export interface Setting extends Pick<CardProps, 'language' | 'title' | 'panes' | 'tools'> {
   readonly source: CheckSource
   readonly budget: AttackBudget
+  readonly labels?: PromiseChart | undefined
   readonly connection: Connection
+  /** The reader has not come near yet, so no worker may start. */
+  readonly isDormant?: boolean
   /** The reader has learned CEL. */
   readonly showsConditions?: boolean
 }
@@ -26,15 +28,6 @@ export interface StageProps {
 
 /** That of the search, so that an attack by hand meets the same Pods. */
 export const SEED = 1
-
-export const recordAttack = (
-  { connection, source, budget }: Setting,
-  faults: readonly PlannedFault[],
-): Promise<AttackedRun> => connection.about({ source, plan: { seed: SEED, faults } })('attack', budget.period)
-
-/** Lets the worker record a run before it is needed. A failure is reported when the run is asked for again. */
-export const prepareAttack = (setting: Setting, faults: readonly PlannedFault[]): void =>
-  void recordAttack(setting, faults).catch(() => undefined)
 
 /** The learner is to find the cure, and hears of a guard only when it breaks. */
 export const withoutSpoilers = ({ cure: _cure, ...run }: RecordedRun, showsConditions = false): RecordedRun => ({

@@ -86,8 +86,7 @@ const EN = {
   searching: 'Searching',
   trying: 'The search has the same faults as you. It tries one target and moment after another.',
   shrinking: 'The search has broken the promise, and is looking for a simpler way to do it.',
-  runsSoFar: (count: number, planned: number) =>
-    planned > count ? `${count} of about ${planned} runs` : `${counted(count, 'run')} so far`,
+  runsSoFar: (count: number) => `${counted(count, 'run')} so far`,
   stop: 'Stop the search',
   noVerdict: 'No verdict',
   undecided: 'The promise could not be tested, for this reason:',
@@ -96,6 +95,19 @@ const EN = {
   kept: 'Promise kept',
   scope: (count: number, budget: AttackBudget) =>
     `The search tried ${counted(count, 'case')} with ${boundText(budget).en}, and could not break it. You can attack your repair too.`,
+  rematch: (count: number) =>
+    `The search tried ${counted(count, 'case')}, and could not break your repair. Now watch the attack that broke the promise before.`,
+  sameAttack: 'The same attack again',
+  attackFailed: 'This time the attack failed. Undo lets you try another.',
+  guard: (rule: string) => `The promise also requires this: “${rule}”.`,
+  repairFailed: 'Repair failed',
+  failures: {
+    unchanged: 'You have not changed the files yet.',
+    underAttack: 'The search attacked your repair, and broke it.',
+    withoutFault: 'Your repair fails even without a fault.',
+    neverReady: 'With your repair, the application does not start.',
+  },
+  starts: 'The application is ready',
   tried: 'What was tried',
   cases:
     'A case is a choice of faults, targets and moments. Equivalent cases share a run. Only these faults were tried:',
@@ -205,7 +217,7 @@ const ZH_CN: typeof EN = {
   searching: '正在搜索',
   trying: '搜索能用的故障和你一样。它会逐一尝试各个目标和时刻。',
   shrinking: '搜索已经打破了承诺，正在寻找更简单的做法。',
-  runsSoFar: (count, planned) => (planned > count ? `已运行 ${count} 次，共约 ${planned} 次` : `已运行 ${count} 次`),
+  runsSoFar: (count) => `已运行 ${count} 次`,
   stop: '停止搜索',
   noVerdict: '没有结论',
   undecided: '无法测试这个承诺，原因如下：',
@@ -214,6 +226,18 @@ const ZH_CN: typeof EN = {
   kept: '承诺守住了',
   scope: (count, budget) =>
     `搜索尝试了 ${count} 种情况（${boundText(budget)['zh-cn']}），都没能打破承诺。你也可以亲手攻击修复后的集群。`,
+  rematch: (count) => `搜索尝试了 ${count} 种情况，承诺都守住了。现在重演之前打破承诺的那次攻击。`,
+  sameAttack: '重演同一次攻击',
+  attackFailed: '这次攻击没有得手。按“撤销”可以换一种试试。',
+  guard: (rule) => `承诺还要求：“${rule}”。`,
+  repairFailed: '修复未通过',
+  failures: {
+    unchanged: '你还没有修改文件。',
+    underAttack: '搜索攻击了修复后的集群，承诺仍被打破。',
+    withoutFault: '修改之后，即使没有故障也会出问题。',
+    neverReady: '修改之后，应用无法启动。',
+  },
+  starts: '应用已就绪',
   tried: '尝试了什么',
   cases: '一种情况是故障、目标和时刻的一种组合，等价的情况共用一次运行。搜索只尝试了以下故障：',
   skipped: '如果某种情况的开始时刻只比已通过的情况晚不到一秒，搜索会跳过它。',

@@ -1,6 +1,7 @@
 /** A search for a case that breaks a promise. */
 import type { JSX } from 'preact'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import { sum } from '#engine/std/lists.ts'
 import type { PromiseVerdict } from '#exercises/promises/task.ts'
 import type { CardProps } from '#shared/player/card.ts'
 import type { Language } from '../../platform/language.ts'
@@ -44,16 +45,14 @@ export function useTrial(source: CheckSource, key?: string): Trial {
 }
 
 export function progressOf({ search: { state }, isRunning }: Trial, language: Language): JSX.Element {
-  const { count = 0, planned = 0 } = state.checks[0]?.rounds[0] ?? {}
+  const count = sum(state.checks[0]?.rounds.map((round) => round.count) ?? [])
   // A screen reader would announce every number.
-  return (
-    <small aria-hidden="true">{isRunning && count > 1 && PROMISE_STRINGS[language].runsSoFar(count, planned)}</small>
-  )
+  return <small aria-hidden="true">{isRunning && count > 1 && PROMISE_STRINGS[language].runsSoFar(count)}</small>
 }
 
 /** The finding that has kept the search from a verdict. */
 export const obstacleOf = ({ verdict, result }: Trial): ShownFinding | undefined =>
-  verdict === 'inconclusive' ? result?.findings.find(({ role }) => role !== 'advice') : undefined
+  verdict && verdict !== 'kept' ? result?.findings.find(({ role }) => role === 'obstacle') : undefined
 
 export const findingText = ({ headline, fix = '' }: ShownFinding): string =>
   `${headline.replace(/[^.?]$/, '$&.')} ${fix}`.trim()

@@ -1,5 +1,6 @@
 /** The state of an attack by hand. The run of the faults so far is played, and a move adds a fault at the cursor. */
 import { useMemo, useState } from 'preact/hooks'
+import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
@@ -17,6 +18,8 @@ export interface AttackSetting extends AttackedRun {
   readonly budget: AttackBudget
   readonly faults: readonly PlannedFault[]
   readonly setFaults: (faults: readonly PlannedFault[]) => void
+  /** A run that the chart shows too. */
+  readonly before?: RecordedRun | undefined
   /** The run still belongs to other faults. */
   readonly isPending: boolean
   readonly isHeld: () => boolean
@@ -40,8 +43,8 @@ export interface AttackState extends Clock {
 }
 
 export function useAttack(setting: AttackSetting): AttackState {
-  const { run, offers, budget, faults, setFaults, isPending, isHeld, strings } = setting
-  const pace = useMemo(() => paceOf(run, faults, budget), [run, isPending])
+  const { run, before, offers, budget, faults, setFaults, isPending, isHeld, strings } = setting
+  const pace = useMemo(() => paceOf(run, faults, budget, before), [run, before, isPending])
   const { axis } = pace
   const end = axis.knots.at(-1)!
   // If nothing happens by itself, every moment is like the first.

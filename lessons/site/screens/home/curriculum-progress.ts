@@ -8,7 +8,9 @@ function markProgress(part: HTMLElement): void {
   const marks = elementsOnPath('i[data-exercise]', part)
   const solved = marks.filter(({ dataset }) => progressIn(dataset.exercise!).done)
   for (const mark of solved) mark.classList.add('is-done')
-  part.querySelector('[data-solved]')!.textContent = `${solved.length}/${marks.length}`
+  // Two lessons may show the same promise.
+  const countOf = (some: readonly HTMLElement[]): number => new Set(some.map(({ dataset }) => dataset.exercise)).size
+  part.querySelector('[data-solved]')!.textContent = `${countOf(solved)}/${countOf(marks)}`
   part.classList.toggle('is-done', solved.length === marks.length)
 }
 

@@ -55,7 +55,7 @@ const EN = {
   ],
   challenge: 'Can you close the shop?',
   challengeText:
-    'Some lessons end with a promise, such as this one. Try to break it: click a part of the picture, and choose what goes wrong. Then let the computer search for a way, and learn what prevents it.',
+    'Some lessons end with a promise, such as this one. Try to break it: click a part of the picture, and choose what goes wrong. If you find no way, let the computer search for one. Then learn what prevents it.',
   repair: 'Learn to repair it',
   featured: 'Begin with a question',
   questions: {
@@ -124,7 +124,7 @@ const ZH_CN: typeof EN = {
   ],
   challenge: '你能让茶店停业吗？',
   challengeText:
-    '有些课以一项承诺结尾，比如这一项。尝试打破它：点击图中的某个部分，选择让它出什么问题。然后让计算机去搜索打破它的办法，再学习如何防止。',
+    '有些课以一项承诺结尾，比如这一项。尝试打破它：点击图中的某个部分，选择让它出什么问题。找不到办法，就让计算机去搜索。然后再学习如何防止。',
   repair: '学习如何修复',
   featured: '从一个问题开始',
   questions: {

@@ -4,6 +4,10 @@ mode: words
 title:
   en: The shop is back within two minutes
   zh-cn: 茶店两分钟内就能恢复
+chart:
+  label: { en: The shop, zh-cn: 茶店 }
+  good: { en: open, zh-cn: 正常 }
+  bad: { en: closed, zh-cn: 无响应 }
 also:
   - en: A server that is stuck gets restarted
     zh-cn: 卡住的服务器会被重启

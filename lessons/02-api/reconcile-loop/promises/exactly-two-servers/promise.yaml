@@ -4,6 +4,8 @@ mode: words
 title:
   en: The shop never pays for a third server
   zh-cn: 茶店绝不会为第三个服务器付费
+chart:
+  label: { en: Web servers, zh-cn: Web 服务器数 }
 also:
   - en: Two web servers serve the customers again after a fault
     zh-cn: 故障过后，重新有两个 Web 服务器为顾客服务

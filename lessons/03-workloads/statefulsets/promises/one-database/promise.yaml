@@ -4,6 +4,8 @@ mode: words
 title:
   en: Only one database writes the orders
   zh-cn: 只有一个数据库在写订单
+chart:
+  label: { en: Running databases, zh-cn: 运行中的数据库数 }
 also:
   - en: Once the trouble is over, the database works and keeps working
     zh-cn: 故障过后，数据库恢复正常并一直保持

@@ -4,6 +4,10 @@ mode: words
 title:
   en: A typo closes the shop for a minute at most
   zh-cn: 笔误最多让茶店关门一分钟
+chart:
+  label: { en: The shop, zh-cn: 茶店 }
+  good: { en: open, zh-cn: 正常 }
+  bad: { en: closed, zh-cn: 无响应 }
 also:
   - en: The corrected `shop.conf` reaches the customers
     zh-cn: 改正后的 `shop.conf` 能对顾客生效

@@ -4,6 +4,8 @@ mode: read
 title:
   en: The shop stays open during maintenance
   zh-cn: 维护期间茶店照常营业
+chart:
+  label: { en: Ready web servers, zh-cn: 就绪的 Web 服务器数 }
 also:
   - en: No budget blocks the maintenance for good
     zh-cn: 没有哪个干扰预算会永远挡住维护

@@ -4,6 +4,10 @@ mode: read
 title:
   en: Only the shop can read the orders
   zh-cn: 只有茶店能读取订单
+chart:
+  label: { en: Access for other Pods, zh-cn: 其他 Pod 访问数据库 }
+  good: { en: denied, zh-cn: 被拦截 }
+  bad: { en: open, zh-cn: 可访问 }
 also:
   - en: The shop still reaches its database
     zh-cn: 茶店仍然能访问自己的数据库

@@ -4,6 +4,10 @@ mode: read
 title:
   en: Orders survive any restart
   zh-cn: 无论怎样重启，订单都不会丢失
+chart:
+  label: { en: The orders, zh-cn: 订单数据 }
+  good: { en: safe, zh-cn: 完好 }
+  bad: { en: lost, zh-cn: 已丢失 }
 also:
   - en: A customer can see their order again within 90 seconds
     zh-cn: 顾客在 90 秒内就能重新看到自己的订单

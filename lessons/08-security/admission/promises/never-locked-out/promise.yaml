@@ -4,6 +4,10 @@ mode: read
 title:
   en: The shop is never locked out
   zh-cn: 茶店绝不会被锁在门外
+chart:
+  label: { en: The shop, zh-cn: 茶店 }
+  good: { en: open, zh-cn: 正常 }
+  bad: { en: closed, zh-cn: 无响应 }
 also:
   - en: The shop's new Pods still need the verifier's approval
     zh-cn: 茶店的新 Pod 仍然需要 verifier 批准

@@ -4,6 +4,8 @@ mode: read
 title:
   en: A sold-out tea is no longer advertised
   zh-cn: 卖完的茶不再做广告
+chart:
+  label: { en: Pods that advertise matcha, zh-cn: 为 matcha 做广告的 Pod 数 }
 also:
   - en: "One site remains, whose `nginx` Pod has the label `site: sencha`"
     zh-cn: "只留下一个网站，它的 `nginx` Pod 带有标签 `site: sencha`"

@@ -4,6 +4,10 @@ mode: write
 title:
   en: Customers get the announced discount
   zh-cn: 顾客一定能拿到已宣布的折扣
+chart:
+  label: { en: The banner, zh-cn: 促销横幅 }
+  good: { en: right, zh-cn: 属实 }
+  bad: { en: wrong, zh-cn: 不属实 }
 also:
   - en: The sale is announced in the end
     zh-cn: 促销最终会被宣布

@@ -4,6 +4,8 @@ mode: write
 title:
   en: The shop stays open during a release
   zh-cn: 发布期间茶店照常营业
+chart:
+  label: { en: Ready web servers, zh-cn: 就绪的 Web 服务器数 }
 also:
   - en: Customers get version 1.5 only with the release
     zh-cn: 发布之前，顾客不会用到 1.5 版

@@ -1,0 +1,106 @@
+/** The runs that show what a learner's repair has done, where the search on that repair has no counterexample to play. */
+import { isOnlyNodes } from '#engine/check/deploy/cluster/deploy.ts'
+import type { RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
+import type { CheckSource, PlannedFault, RunPlan } from '#engine/check/model/run-plan.ts'
+import { type Playback, playPlan, retargetPlan } from '#engine/check/specs/playback/play.ts'
+import type { SourceHost, SourceOptions } from '#engine/check/specs/playback/source.ts'
+import { runCheck } from '#engine/check/specs/run-check.ts'
+import { PRESETS } from '#engine/cluster/presets/presets.ts'
+import { brokenPropertyOf, frameAtTime } from '#shared/player/run.ts'
+
+interface OpenedSource {
+  readonly source: CheckSource
+  readonly plan: RunPlan
+  readonly host: SourceHost
+  readonly options: SourceOptions
+}
+
+export interface FailedRun {
+  readonly source: CheckSource
+  readonly plan: RunPlan
+  readonly run: RecordedRun
+  /** The run is the installation of manifests that do not become ready. */
+  readonly isInstallation: boolean
+}
+
+export interface Rematch {
+  /** They are aimed at the Pods and nodes of the repaired cluster. */
+  readonly faults: readonly PlannedFault[]
+  /** What the same attack did before the repair. */
+  readonly before: RecordedRun
+}
+
+function brokenRunOf(source: CheckSource, plan: RunPlan, host: SourceHost): RecordedRun | undefined {
+  const played = playPlan(source, plan, host)
+  return 'findings' in played || !brokenPropertyOf(played.untried) ? undefined : played.untried
+}
+
+/** For the condition `ready`, a Service only has to exist. */
+const READY = {
+  eventually: 'ready && services.all(s, !has(s.spec.selector) || pods.labelled(s).size() > 0)',
+  after: 'installStart',
+  within: '2m',
+}
+
+/** The same manifests, with a Check that only expects them to become ready. */
+function installationSource({ source, options }: OpenedSource, title: Sentence): CheckSource {
+  const check = options.manifest.object as { readonly spec?: { readonly cluster?: string } }
+  const preset = check.spec?.cluster ?? ''
+  // Otherwise the checker would give manifests that do not become ready a larger cluster than the learner has seen.
+  const nodes = Object.hasOwn(PRESETS, preset) && isOnlyNodes(preset) ? { nodeCount: PRESETS[preset]!.nodes } : {}
+  const text = JSON.stringify({
+    ...check,
+    spec: { ...check.spec, steps: undefined, faults: undefined, expect: [READY] },
+  })
+  return { ...source, ...nodes, titles: [title], files: { ...source.files, [source.path]: text } }
+}
+
+/** Undefined if the plan breaks nothing, or if the API server rejects a manifest. `title` says that the manifests become ready. */
+export function failedRunOf(opened: OpenedSource, title: Sentence): FailedRun | undefined {
+  const { plan, host } = opened
+  const isInstallation = 'findings' in playPlan(opened.source, plan, host)
+  const source = isInstallation ? installationSource(opened, title) : opened.source
+  const run = brokenRunOf(source, plan, host)
+  return run && { source, plan, run, isInstallation }
+}
+
+function commonLength(one: string, other: string): number {
+  const difference = [...one].findIndex((letter, index) => letter !== other[index])
+  return difference < 0 ? one.length : difference
+}
+
+/** A repair may replace a workload with one of another kind or name. The fault then hits the target with the most similar name. */
+function withPresentTarget(fault: PlannedFault, { untried, faultsAt }: Playback): PlannedFault {
+  const offered = faultsAt(frameAtTime(untried, fault.at)).find((one) => one.fault === fault.fault)?.targets ?? []
+  const [target = fault.target] = offered.toSorted(
+    (one, other) => commonLength(other, fault.target) - commonLength(one, fault.target),
+  )
+  return { ...fault, target }
+}
+
+function aimedAt(repaired: CheckSource, retargeted: RunPlan, host: SourceHost): readonly PlannedFault[] {
+  let { faults } = retargeted
+  for (const index of faults.keys()) {
+    const played = playPlan(repaired, { ...retargeted, faults }, host)
+    if ('findings' in played) break
+    const missed = played.untried.markers.filter(({ effect }) => effect === 'missed')
+    if (missed.length === 0) break
+    if (missed.some(({ planIndex }) => planIndex === index))
+      faults = faults.with(index, withPresentTarget(faults[index]!, played))
+  }
+  return faults
+}
+
+function foundPlan({ options, plan }: OpenedSource): RunPlan {
+  const settings = { seed: plan.seed, stopsAtFirstViolation: true, skipsFixTrials: true, recordsPlaybacks: false }
+  return { ...plan, faults: runCheck({ ...options, ...settings }).counterexample?.plan?.faults ?? [] }
+}
+
+/** Takes the given plan if it breaks the source, and otherwise the one that the search finds. Undefined if neither does. */
+export function rematchOf(opened: OpenedSource, repaired: CheckSource): Rematch | undefined {
+  const { source, host } = opened
+  const ownRun = brokenRunOf(source, opened.plan, host)
+  const plan = ownRun ? opened.plan : foundPlan(opened)
+  const before = ownRun ?? brokenRunOf(source, plan, host)
+  return before && { before, faults: aimedAt(repaired, retargetPlan(source, plan, repaired, host), host) }
+}

@@ -1,0 +1,52 @@
+/** A promise that is kept. The attack that broke it is played against the repair, and then the learner may try others. */
+import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import { Card } from '#shared/player/card.ts'
+import { useAnswer } from '../player/connection.ts'
+import { Waiting } from '../player/parts.tsx'
+import type { Rematch } from '../player/repair-runs.ts'
+import type { Bound } from '../search/state.ts'
+import { Attack } from './Attack.tsx'
+import { textPanes } from './panes.tsx'
+import type { Setting } from './setting.ts'
+import { PROMISE_STRINGS } from './strings.ts'
+
+interface KeptProps {
+  /** Its source has the repair. */
+  readonly setting: Setting
+  readonly askRematch: () => Promise<Rematch | undefined>
+  readonly bound: Bound
+  readonly actions: ComponentChildren
+}
+
+const NO_FAULTS: readonly PlannedFault[] = []
+
+export function Kept({ setting, askRematch, bound, actions }: KeptProps): JSX.Element {
+  const { language, budget, panes = [] } = setting
+  const strings = PROMISE_STRINGS[language]
+  const answer = useAnswer(askRematch, [])
+  const [own, setFaults] = useState<readonly PlannedFault[]>()
+  const rematch = own ? undefined : answer.value
+  const faults = own ?? rematch?.faults ?? NO_FAULTS
+  const verdict = { look: 'holds', text: strings.kept } as const
+  const scope = strings.scope(bound.count, budget)
+  if (answer.isPending)
+    return (
+      <Card {...setting} {...{ verdict, actions }} lead={scope}>
+        <Waiting answer={answer} language={language} />
+      </Card>
+    )
+  const kinds = budget.kinds.map(({ kind, description }) => `${strings.verbs[kind]} · ${description[language]}`)
+  const skipped = bound.type === 'tried-cases' ? strings.skipped : undefined
+  const tried = textPanes(strings.tried, scope, strings.cases, ...kinds, skipped)
+  const lead = rematch ? strings.rematch(bound.count) : scope
+  return (
+    <Attack
+      setting={{ ...setting, panes: [...tried, ...panes] }}
+      heading={rematch || faults.length === 0 ? { verdict, lead } : undefined}
+      before={rematch?.before}
+      {...{ faults, setFaults, actions }}
+    />
+  )
+}

@@ -1,0 +1,75 @@
+/** The runs that a learner watches after a repair: the one in which it fails, and the first attack once it holds. */
+import { describe, expect, test } from 'vitest'
+import '#engine/parts/index.ts'
+import { readPromiseFolder } from '#exercises/promises/disk.ts'
+import { repairedSource } from '#exercises/promises/task.ts'
+import { brokenPropertyOf } from '#shared/player/run.ts'
+import { seriesOf } from '#shared/player/series.ts'
+import { PLAYER_STRINGS } from '#shared/player/strings.ts'
+import { ANSWERS, openRun } from '../player/answers.ts'
+import { guardSentence } from './breach.ts'
+import { promiseFoldersOf } from './catalogue.ts'
+import { withLabels } from './labels.ts'
+import { SEED } from './setting.ts'
+
+const FOLDERS = promiseFoldersOf('*').map((folder) => readPromiseFolder(folder))
+const TITLE = { en: 'It starts', 'zh-cn': '能启动' }
+
+const folderOf = (name) => FOLDERS.find(({ task }) => task.name === name)
+const open = (task, repair, faults = []) =>
+  openRun({ source: repairedSource(task, repair), plan: { seed: SEED, faults } }, {})
+
+describe.each(FOLDERS.map((folder) => [folder.task.name, folder]))('%s', (_name, { task, alternatives }) => {
+  test('the attack that broke it hits every right repair, and fails', () => {
+    let faults = []
+    for (const repair of [{}, task.solution, ...Object.values(alternatives)]) {
+      const rematch = ANSWERS.rematch(open(task, {}, faults), repairedSource(task, repair))
+      expect(brokenPropertyOf(rematch.before)).toBeDefined()
+      // The attack on the unchanged files stands for that of the learner, so that the search runs only once.
+      if (faults.length === 0) {
+        faults = rematch.faults
+        continue
+      }
+      const run = open(task, repair, rematch.faults).playback().untried
+      expect(brokenPropertyOf(run)).toBeUndefined()
+      expect(run.markers.filter(({ type, effect }) => type === 'fault' && !effect)).toHaveLength(faults.length)
+      for (const shown of [run, rematch.before])
+        expect(seriesOf(withLabels(shown, task.chart).properties[0], PLAYER_STRINGS.en).label).toBe(task.chart.label.en)
+    }
+  })
+})
+
+test.each([
+  ['stuck-server', 'no-startup-probe', true, /liveness probe .* restarts the container/],
+  ['one-crash-one-restart', 'misspelt-script', true, /needs the file `.app.run.sh`/],
+  ['typo-in-the-settings', 'no-web-server', true, /Service `web`: No Pod is present/],
+  ['orders-survive', 'no-replicas', false, /A command fails/],
+])('%s with %s has no counterexample, and is played all the same', (name, mistake, isInstallation, reason) => {
+  const { task, mistakes } = folderOf(name)
+  const failed = ANSWERS.failedRun(open(task, mistakes[`mistakes/${mistake}`]), TITLE)
+  expect(failed.isInstallation).toBe(isInstallation)
+  expect(
+    [failed.run.cause, ...failed.run.moments.map(({ sentence }) => sentence)].map(({ en }) => en).join(' '),
+  ).toMatch(reason)
+})
+
+test('a repair that never starts is played on as many nodes as the attack', () => {
+  const { task, mistakes } = folderOf('stuck-server')
+  const { run } = ANSWERS.failedRun(open(task, mistakes['mistakes/no-startup-probe']), TITLE)
+  expect(run.frames.nodes).toHaveLength(1)
+})
+
+test('a manifest that the API server rejects has no run', () => {
+  const { task } = folderOf('stuck-server')
+  const repair = { 'web.yaml': task.files['web.yaml'].replace('port: 80', 'port: -1') }
+  expect(ANSWERS.failedRun(open(task, repair), TITLE)).toBeUndefined()
+})
+
+test('a blocking budget is told in the words of the author, and not by a field of its status', () => {
+  const { task } = folderOf('open-during-maintenance')
+  const repair = { 'web.yaml': task.solution['web.yaml'].replace('minAvailable: 2', 'minAvailable: 3') }
+  const run = withLabels(open(task, repair).playback().untried, task.chart)
+  expect(guardSentence(run, 'en')).toContain(task.also[0].en)
+  expect(seriesOf(brokenPropertyOf(run), PLAYER_STRINGS.en).label).toBe(task.also[0].en)
+  expect(JSON.stringify([run.frames.parts, run.frames.links])).not.toContain('expectedPods')
+})
