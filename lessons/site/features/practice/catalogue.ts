@@ -6,6 +6,8 @@ export interface CoursePage {
   readonly id: string
   readonly title: string
   readonly exercise: string
+  /** The ids of the promises that it shows. */
+  readonly promises?: readonly string[]
   /** False for a stage of the project and for an exam. */
   readonly isLesson: boolean
 }

@@ -2,11 +2,13 @@
  * Everything that the browser has stored about the learner, read at one moment. All that follows from it is pure.
  * That includes the schedule, the skills, the next step and the placement.
  */
+import { promiseIdOf } from '#exercises/promises/task.ts'
 import { type DrillResult, loadDrillProgress } from '../drills/progress.ts'
 import { loadRun } from '../exam/exam.ts'
 import { lastLessonStore } from '../progress/last-lesson.ts'
 import { chosenPath } from '../progress/path.ts'
 import { type ExerciseProgress, progressIn } from '../progress/progress.ts'
+import { loadAllWork } from '../promises/work.ts'
 import { type Catalogue, lessonsOf, pagesOf } from './catalogue.ts'
 import { isSolved, loadPractice, type PracticeRecord } from './record.ts'
 
@@ -17,6 +19,8 @@ export interface Learner {
   readonly path: string
   /** By page id. */
   readonly exercises: ReadonlyMap<string, ExerciseProgress>
+  /** By the id of each promise that is kept, the number of hints that the learner has read. */
+  readonly keptPromises: ReadonlyMap<string, number>
   /** From 0 to 1, by the id of each exam task that was attempted. */
   readonly examScores: ReadonlyMap<string, number>
   readonly drills: readonly DrillResult[]
@@ -40,11 +44,18 @@ function examScoresOf({ exams, examTasks }: Catalogue): ReadonlyMap<string, numb
   return scores
 }
 
+function keptPromisesOf(catalogue: Catalogue): ReadonlyMap<string, number> {
+  const hints = new Map(Object.entries(loadAllWork()).map(([name, work]) => [promiseIdOf(name), work.hints]))
+  const kept = pagesOf(catalogue).flatMap(({ promises = [] }) => promises.filter((id) => progressIn(id).done))
+  return new Map(kept.map((id) => [id, hints.get(id) ?? 0]))
+}
+
 export const loadLearner = (catalogue: Catalogue): Learner => ({
   catalogue,
   now: Date.now(),
   path: chosenPath(Object.keys(catalogue.paths)),
   exercises: new Map(pagesOf(catalogue).map(({ id, exercise }) => [id, progressIn(exercise)])),
+  keptPromises: keptPromisesOf(catalogue),
   examScores: examScoresOf(catalogue),
   drills: loadDrillProgress().results,
   practice: loadPractice(),

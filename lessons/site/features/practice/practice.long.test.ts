@@ -6,6 +6,7 @@ import { keepIfBest } from '../../session/best-session.ts'
 import { addResults } from '../drills/progress.ts'
 import { progressIn, saveProgress } from '../progress/progress.ts'
 import { eraseAllProgress, exportAllProgress, importAllProgress } from '../progress-menu/progress-file.ts'
+import { saveWork } from '../promises/work.ts'
 import { secondsFor } from './catalogue.ts'
 import { loadLearner } from './learner.ts'
 import { nextStepFor, stepAfter } from './next-step.ts'
@@ -421,4 +422,18 @@ describe('the next step', () => {
     answer('a/one/fix', 'solved')
     expect(step()).toBe('drills')
   })
+})
+
+test('a kept promise counts for the lesson that shows it, and its hints count as help', () => {
+  const page = { id: 'a/one', exercise: 'a/one', isLesson: true, promises: ['promise/open'] }
+  const marks = () =>
+    resultsOf(loadLearner({ ...catalogue, tasks: [], chapters: [{ pages: [page] }] })).map(
+      ({ lesson, source, mark }) => `${lesson} ${source} ${mark}`,
+    )
+  saveWork('open', { files: { 'web.yaml': '' } })
+  expect(marks()).toEqual([])
+  saveWork('open', { kept: { 'web.yaml': '' } })
+  expect(marks()).toEqual(['a/one promise right'])
+  saveWork('open', { hints: 1 })
+  expect(marks()).toEqual(['a/one promise helped'])
 })

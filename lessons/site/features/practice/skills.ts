@@ -1,11 +1,11 @@
 /**
- * Rates each lesson and each exam competency. Only the latest result of each exercise, question and task counts, and the
+ * Rates each lesson and each exam competency. Only the latest result of each exercise, promise, question and task counts, and the
  * level follows from exactly the results that the map counts beside it.
  *
  * The page rates the lessons of the learner's path, or on the path of an exam, that exam's competencies:
  * - Solid: No latest result is wrong, and at least `PROOFS_FOR_SOLID` of them are review tasks, drills or exam tasks
  *   that were solved without help. Something was also solved in the terminal without help, which can be the lesson's
- *   exercise. A review task stops counting when the estimated chance of remembering it is below `FADED_BELOW`.
+ *   exercise or promise. A review task stops counting when the estimated chance of remembering it is below `FADED_BELOW`.
  * - Learning: At least half of the results are right, but the lesson is not yet solid.
  * - Needs work: Fewer than half are right.
  * - Probably known: The lesson was passed in the placement test, and has no other result.
@@ -16,7 +16,7 @@ import type { Learner } from './learner.ts'
 import type { Outcome } from './record.ts'
 import { answersTo, retention } from './schedule.ts'
 
-export const SOURCES = ['exercise', 'quiz', 'review', 'placement', 'drill', 'exam'] as const
+export const SOURCES = ['exercise', 'promise', 'quiz', 'review', 'placement', 'drill', 'exam'] as const
 
 export type Source = (typeof SOURCES)[number]
 
@@ -87,6 +87,15 @@ const exerciseResults = ({ catalogue, exercises }: Learner): readonly Result[] =
       : []
   })
 
+const promiseResults = ({ catalogue, keptPromises }: Learner): readonly Result[] =>
+  lessonsOf(catalogue).flatMap(({ id: lesson, promises = [] }) =>
+    promises
+      .filter((id) => keptPromises.has(id))
+      .map(
+        (id): Result => ({ source: 'promise', lesson, mark: markOfSolved(keptPromises.get(id)!), isInTerminal: true }),
+      ),
+  )
+
 const quizResults = ({ practice }: Learner): readonly Result[] =>
   practice.quizzes.map(({ lesson, isCorrect, at }) => ({
     source: 'quiz',
@@ -131,8 +140,8 @@ function makesGood(result: Result, miss: Result): boolean {
 }
 
 export function resultsOf(learner: Learner): readonly Result[] {
-  const all = [exerciseResults, quizResults, taskResults, drillResults, examResults].flatMap((collect) =>
-    collect(learner),
+  const all = [exerciseResults, promiseResults, quizResults, taskResults, drillResults, examResults].flatMap(
+    (collect) => collect(learner),
   )
   return all.filter((result) => result.mark !== 'missed' || !all.some((other) => makesGood(other, result)))
 }

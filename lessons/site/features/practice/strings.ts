@@ -100,6 +100,7 @@ const EN = {
   },
   sources: {
     exercise: 'Exercises',
+    promise: 'Promises',
     quiz: 'Quiz',
     review: 'Reviews',
     placement: 'Placement',
@@ -210,7 +211,15 @@ const ZH_CN: typeof EN = {
   progressOn: (path) => `你的进度：${path}`,
   changePath: '选择另一条路线',
   levels: { solid: '已掌握', learning: '学习中', weak: '需加强', assumed: '可能已掌握', untried: '暂无成绩' },
-  sources: { exercise: '练习', quiz: '自测', review: '复习', placement: '分级测试', drill: '故障演练', exam: '考题' },
+  sources: {
+    exercise: '练习',
+    promise: '承诺',
+    quiz: '自测',
+    review: '复习',
+    placement: '分级测试',
+    drill: '故障演练',
+    exam: '考题',
+  },
   levelRules: {
     solid: '没有错题，且独立完成了两道复习题、故障演练或考题；至少一项成绩来自终端操作。',
     learning: '至少一半的成绩是正确的。',

@@ -6,6 +6,7 @@ import { PATHS } from '../../build/course.ts'
 import { modulesIn } from '../../build/curriculum.ts'
 import { EXERCISES, proseOf } from '../../build/exercise-texts.ts'
 import type { Catalogue, Chapter, Domain, ExamTask } from '../../features/practice/catalogue.ts'
+import { promiseIdsIn } from '../../features/promises/catalogue.ts'
 import type { Language } from '../../platform/language.ts'
 
 export const REVIEW_TASKS: readonly ReviewTask[] = reviewFilesOf()
@@ -36,6 +37,7 @@ export async function catalogueIn(language: Language): Promise<Catalogue> {
       id,
       title: name,
       exercise: exercise ?? id,
+      promises: promiseIdsIn(id),
       isLesson: !/^(exams|project)\//.test(id),
     })),
   }))
