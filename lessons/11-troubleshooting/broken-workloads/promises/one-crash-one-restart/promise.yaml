@@ -1,9 +1,11 @@
 apiVersion: kubefold/v1
 kind: Promise
-mode: write
+mode: words
 title:
   en: No crash loop keeps the shop closed
   zh-cn: 茶店不会因崩溃循环而一直关门
+chart:
+  label: { en: Restarts of a container, zh-cn: 容器重启次数 }
 also:
   - en: Customers see the list of teas again after the faults
     zh-cn: 故障过后，顾客能重新看到茶品列表
@@ -12,14 +14,11 @@ also:
   - en: No Pod has a time limit (`activeDeadlineSeconds`), and a liveness probe acts within three minutes
     zh-cn: Pod 都没有设置运行时限（`activeDeadlineSeconds`），存活探针也都能在三分钟内触发重启
 fixed: [service.yaml]
-conditionHint:
-  en: Two faults explain two restarts, so a third is a loop. Start with `pods.exists(p, has(p.status.containerStatuses) && p.status.containerStatuses.exists(c, …))`, and test `c.restartCount`. The `has` is for a new Pod, which has no such list yet.
-  zh-cn: 两次故障只能解释两次重启，第三次就是崩溃循环了。从 `pods.exists(p, has(p.status.containerStatuses) && p.status.containerStatuses.exists(c, …))` 写起，再判断 `c.restartCount`。新 Pod 还没有这个列表，所以要用 `has`。
 attackHint:
   en: A new Pod always works. Which fault starts a new container in the old Pod?
   zh-cn: 新 Pod 总是正常的。哪种故障会在旧 Pod 里启动新容器？
 hints:
-  - en: In the counterexample, choose “More” and then “Terminal”, and run `kubectl logs deployment/web`. Why is that file still there?
-    zh-cn: 在反例中选择“更多”，再选择“终端”，运行 `kubectl logs deployment/web`。那个文件为什么还在？
+  - en: In a run that the search has found, choose “More” and then “Terminal”, and run `kubectl logs deployment/web`. Why is that file still there?
+    zh-cn: 在搜索找到的反例中选择“更多”，再选择“终端”，运行 `kubectl logs deployment/web`。那个文件为什么还在？
   - en: An `emptyDir` outlives the container, and so does the lock file in it. Mount the volume at `/var/shop/cache`, so that it keeps only the cache.
     zh-cn: "`emptyDir` 比容器活得久，里面的锁文件也一样。把卷挂载到 `/var/shop/cache`，让它只保留缓存。"
