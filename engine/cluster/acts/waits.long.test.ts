@@ -155,6 +155,13 @@ test('a CronJob gets its Job when its time has come, unless it is suspended', ()
   expect(waitsOf(suspended.world)).toEqual([])
 })
 
+test('the interval of a CronJob counts from its creation, and not from the present', () => {
+  const create = `kubectl create cronjob tick --image=busybox:1.37 --schedule='@every 2m' -- true`
+  const { world } = runAfter(EMPTY, create, seconds(30))
+  const creation = runAfter(world, 'true', minutes(2)).acts.find(({ subject }) => subject.kind === 'Job')!
+  expectOnTime([creation.at - waitsOf(world)[0]!.until], 1, 200)
+})
+
 test('a new autoscaler raises the replicas to its minimum at its first check', () => {
   const start = clusterWith('one-node', 'kubectl create deployment web --image=nginx:1.27')
   const { world } = runAfter(start, 'kubectl autoscale deployment web --min=3 --max=6', seconds(1))

@@ -2,7 +2,7 @@
 import { isDeleting, keyFor } from '../../api/object.ts'
 import type { CronJob, HorizontalPodAutoscaler, Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { backoffAfter } from '../../client/workqueue.ts'
-import { nextTime } from '../../controllers/cronjob/next-time.ts'
+import { mostRecentScheduleTime } from '../../controllers/cronjob/schedule-times.ts'
 import { NODE_MONITOR_GRACE_PERIOD, type ObservedNode } from '../../controllers/nodelifecycle/controller.ts'
 import type { ScalingHistory } from '../../controllers/podautoscaler/behavior.ts'
 import { scaleDownWindowOf } from '../../controllers/podautoscaler/stabilization-window.ts'
@@ -103,8 +103,8 @@ function firstCheckWaits(world: World): readonly Wait[] {
 function scheduleWaits(world: World): readonly Wait[] {
   return (listObjects(storeOf(world), 'cronjobs.batch') as readonly CronJob[]).flatMap((cronJob) => {
     const { metadata, spec, status } = cronJob
-    const until =
-      spec && !spec.suspend && !isDeleting(cronJob) ? nextTime(spec.schedule, spec.timeZone, world.now) : undefined
+    if (!spec || spec.suspend || isDeleting(cronJob)) return []
+    const until = mostRecentScheduleTime(cronJob, status ?? {}, world.now).next
     if (until === undefined) return []
     const since = instantOf(status?.lastScheduleTime ?? metadata.creationTimestamp ?? '') ?? world.now
     const actor = controllerNamed('cronjob-controller')

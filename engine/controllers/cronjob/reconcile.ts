@@ -9,12 +9,12 @@ import type { CronJob, CronJobStatus, Job, ObjectReference } from '../../api/typ
 import { wasRecordedWith } from '../../apiserver/session-upgrades.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { SCHEDULED_TIMESTAMP } from '../../kinds/batch/cronjob/annotations.ts'
-import { EPOCH, instantOf, type Millis, seconds, timestamp } from '../../std/time.ts'
+import { EPOCH, type Millis, seconds, timestamp } from '../../std/time.ts'
 import { loadTimeZone, UTC, zonedTimestamp } from '../../std/time-zone.ts'
 import { CRON_JOBS, isFinishedJob, isTrue, JOBS } from '../job/job.ts'
 import { ownedBy } from '../replicaset/controller-ref.ts'
 import { create, eventSpec, record, remove, updateStatus } from '../requests.ts'
-import { nextTime } from './next-time.ts'
+import { mostRecentScheduleTime } from './schedule-times.ts'
 
 /** Requeue slightly after the schedule time, to avoid waking early. */
 const NEXT_SCHEDULE_DELTA: Millis = 100
@@ -130,39 +130,6 @@ function cleanupFinishedJobs(sync: SyncState): SyncState {
 
 /** More missed start times than this trigger a warning. */
 const MAX_MISSED_SCHEDULES = 100
-
-interface ScheduleTimes {
-  /** The most recent schedule time that has not run. */
-  readonly last: Millis | undefined
-  readonly next: Millis | undefined
-  readonly missed: number
-}
-
-/** The later of the last schedule time and the start of the starting deadline window. */
-function earliestScheduleTime({ metadata, spec }: CronJob, status: CronJobStatus, now: Millis): Millis {
-  const since = instantOf(status.lastScheduleTime ?? metadata.creationTimestamp)!
-  const { startingDeadlineSeconds: deadline } = spec
-  return deadline === undefined ? since : Math.max(since, now - seconds(deadline))
-}
-
-/** Iterates over the schedule times, skipping a long gap by the schedule's interval. */
-function mostRecentScheduleTime(cronJob: CronJob, status: CronJobStatus, now: Millis): ScheduleTimes {
-  const { schedule, timeZone } = cronJob.spec
-  const after = (time: Millis) => nextTime(schedule, timeZone, time)
-  let last: Millis | undefined
-  let missed = 0
-  let next = after(earliestScheduleTime(cronJob, status, now))
-  while (next !== undefined && next <= now) {
-    last = next
-    missed++
-    const afterNext = after(next)
-    const step = afterNext === undefined ? 0 : afterNext - next
-    const skipped = missed === 2 && step > 0 ? Math.max(0, Math.floor((now - next) / step) - 1) : 0
-    missed += skipped
-    next = skipped > 0 ? after(next + skipped * step - 1) : afterNext
-  }
-  return { last, next, missed }
-}
 
 const jobName = ({ metadata }: CronJob, time: Millis): string =>
   `${metadata.name}-${Math.floor((EPOCH + time) / 60_000)}`

@@ -182,3 +182,13 @@ describe('an actor', () => {
     expect(drawn({ waits }).box.status).toBe('web-a failed liveness 2 of 3, next in 4 s')
   })
 })
+
+test.each([
+  [90 * 60_000, '90:00', '90:00 后'],
+  [18 * 3_600_000 - 21_000, '18 hours', '18 小时后'],
+  [147 * 86_400_000, '147 days', '147 天后'],
+])('a wait of %i ms has a unit that suits it', (until, english, chinese) => {
+  const waits = [wait({ type: 'schedule' }, until)]
+  expect(waitText(EN, waits, 0)).toBe(`next run of web-a is due in ${english}`)
+  expect(waitText(ZH_CN, waits, 0)).toContain(chinese)
+})

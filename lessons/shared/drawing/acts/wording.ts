@@ -83,6 +83,9 @@ export function stopwatchText(millis: Millis, precise = false): string {
 function timeLeftText(language: DrawingLanguage, millis: Millis): string {
   const seconds = Math.ceil(millis / 1000)
   if (seconds < 60) return ACT_STRINGS[language].seconds(seconds)
+  const hours = Math.round(seconds / 3600)
+  if (hours >= 48) return ACT_STRINGS[language].days(Math.round(hours / 24))
+  if (seconds >= 2 * 3600) return ACT_STRINGS[language].hours(hours)
   return stopwatchText(seconds * 1000) + (language === 'zh-cn' ? ' ' : '')
 }
 
