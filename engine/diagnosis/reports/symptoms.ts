@@ -26,7 +26,7 @@ const SYMPTOM_PATTERNS = {
   // Admission: `pods "web-5d8f7" is forbidden: exceeded quota: ...`.
   'resource-quota': /exceeded quota|failed quota/,
   'pod-security': /violates PodSecurity/,
-  'limit-range': /(?:maximum|minimum) \w+ usage per/,
+  'limit-range': /(?:maximum|minimum) \S+ usage per/,
   'missing-service-account': /serviceaccount "[^"]*" not found/,
 
   // The kubelet.
