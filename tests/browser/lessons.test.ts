@@ -125,7 +125,7 @@ test('a lesson and its exercise have separate clusters, sessions and links', asy
   await runCommand(page, 'echo in-exercise')
   const saved = await page.evaluate(() => localStorage['kubefold.session.pods/life-and-death/exercise'])
 
-  await page.locator('.type-button').first().click()
+  await page.locator('.command-button').first().click()
   await waitForOutput(page, /in-lesson[\s\S]*kubectl/)
   expect(await clusterOf(page)).toBe(STRINGS.en.lessonCluster)
 

@@ -83,14 +83,12 @@ const smallControls = (page: Page): Promise<readonly string[]> =>
     }),
   )
 
-test('one tap saves the file of a command, runs the command and shows its output', async () => {
+test('one tap saves the file of a command, runs the command and shows its output in the text', async () => {
   const { page } = await site.open('/pods/your-first-pod/', { width: 390 })
-  await page.locator('.ec-line.command', { hasText: 'apply -f web.yaml' }).first().locator('.type-button').tap()
-  await waitForOutput(page, /pod\/\S+ created/)
-  expect(await page.locator('.screen.active').isVisible()).toBe(true)
-  expect(await page.getByText('which you have not saved yet').count()).toBe(0)
-  // The notice about the skipped steps comes a moment later, and replaces some controls.
-  await page.locator('.step-notice.warning').waitFor()
+  await page.locator('.ec-line.command', { hasText: 'apply -f web.yaml' }).first().locator('.command-button').tap()
+  await page.locator('.live-output.is-pressed', { hasText: /pod\/\S+ created/ }).waitFor()
+  expect(await page.locator('.screen.active').isVisible()).toBe(false)
+  expect(await page.locator('.step-notice').count()).toBe(0)
   expect(await smallControls(page)).toEqual([])
 })
 

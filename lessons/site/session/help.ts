@@ -10,6 +10,8 @@ interface PageHelp {
   /** The page answers `hint`. */
   readonly hasHints: boolean
   readonly showsShop?: boolean
+  /** The columns of the terminal, for which the answers are wrapped. */
+  readonly width?: number
 }
 
 let pageHelp: PageHelp = { language: 'en', isWithheld: false, hasHints: false }
@@ -23,7 +25,7 @@ onCommandSent(({ type }) => {
 })
 
 export function sendHelpSettings(): void {
-  const { language, isWithheld, hasHints, showsShop } = pageHelp
+  const { language, isWithheld, hasHints, showsShop, width } = pageHelp
   const help = isWithheld ? 'withheld' : hasHints ? 'hints' : undefined
   sendCommand({
     type: 'setHelp',
@@ -31,6 +33,7 @@ export function sendHelpSettings(): void {
       ...(language !== 'en' && { language }),
       ...(help && { help }),
       ...(showsShop && { showsShop }),
+      ...(width && { width }),
       hostsSearches: true,
     },
   })

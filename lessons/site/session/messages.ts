@@ -83,6 +83,8 @@ export interface TerminalFrame {
   readonly prompt: string
   /** A command is running in the terminal. */
   readonly busy: boolean
+  /** That command shows a prompt of its own, as `ssh` does. */
+  readonly hasOwnPrompt?: true
   /** The last line has ended with an error. */
   readonly hasFailed?: true
   /** The uses of `why` and `hint` so far. Absent if there are none. */
@@ -112,7 +114,7 @@ export interface Frame extends TerminalFrame {
   readonly editingIn?: TerminalName
   /** The `kubefold` command that has waited longest for the page to run it. */
   readonly search?: TerminalSearch | undefined
-  /** The state of "Catch up to here". It stays `ended` until the next action. */
+  /** The state of a catch-up. It stays `ended` until the next action. */
   readonly catchUp?: 'running' | 'ended'
   readonly undoable: boolean
   /** The user has done more than read, so the map has something to tell. */

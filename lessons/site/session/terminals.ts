@@ -1,5 +1,6 @@
 /** The page's side of the two terminals: their output, and the commands that the page suggests. */
 import { emitter } from '../platform/emitter.ts'
+import { sendCommand } from './cluster-worker.ts'
 import type { OutputChunk, TerminalName } from './messages.ts'
 import { showPane } from './panes.ts'
 
@@ -32,6 +33,17 @@ export const onCommandSuggested = suggestions.on
 export function suggestCommand(command: string, { shouldRun = false } = {}): void {
   suggestions.emit(command.replace(/[^\P{Cc}\t\n]/gu, ''), shouldRun)
   showPane('terminal')
+}
+
+const entering = emitter<[command: string]>()
+
+/** Subscribes to the commands that the page enters, so that the terminal can add them to its history. */
+export const onCommandEntered = entering.on
+
+/** Runs a command in the main terminal. The terminal is not shown, and a line that the user has begun stays at its prompt. */
+export function enterCommand(command: string): void {
+  entering.emit(command)
+  sendCommand({ type: 'enter', lines: command.split('\n'), terminal: 'main' })
 }
 
 export const clearPrompt = (): void => suggestions.emit('', false)

@@ -7,6 +7,7 @@ import type { Strings } from '../ui/strings.ts'
 type Shortcuts = readonly (readonly [keys: string, en: string, zh: string])[]
 
 const SHORTCUTS: Shortcuts = [
+  ['a … z', 'In a lesson, open the terminal and start a command', '在课程中展开终端并开始输入命令'],
   ['Tab', 'Complete the word; press twice to list candidates', '自动补全；按两次列出候选项'],
   ['↑ ↓', 'Previous or next command', '上一条或下一条命令'],
   ['Ctrl R', 'Search the command history', '搜索历史命令'],

@@ -43,6 +43,7 @@ import type { SectionProps, StageProps } from './stage-props.ts'
 import { PaneBar, Tabs } from './Tabs.tsx'
 import { UpperSection } from './UpperSection.tsx'
 import { useOnScreenKeyboard } from './use-keyboard.ts'
+import { useTerminalRoom } from './use-terminal-room.ts'
 
 /** The dialog has no place in the layout, so its failure is shown among the notices. */
 function HelpNotLoaded({ strings, open, close }: HelpProps) {
@@ -176,7 +177,12 @@ export function Stage(props: StageProps): JSX.Element {
   const hasShop = useShopOfLesson(props.shop ?? false, props.exercise) || kind === 'project'
   const section = { ...props, strings, isPhone, isFolded }
   const actions = <Actions {...section} showTimeline={showTimeline} showHelp={() => setHelpOpen(true)} />
-  const modes = [isFolded && 'terminal-only', withMap && 'with-map', useIsPromiseShown() && 'with-promise']
+  const terminalRoom = useTerminalRoom(kind, isPhone)
+  const modes = [
+    isFolded ? 'terminal-only' : terminalRoom,
+    withMap && 'with-map',
+    useIsPromiseShown() && 'with-promise',
+  ]
   useSession(props, hasShop)
   useShowEditor()
   usePaneAttribute()

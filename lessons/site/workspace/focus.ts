@@ -15,7 +15,7 @@ const focusPane = (pane: Pane, selector: string) => (): void => {
   if (getState().opening) void whenOpened().then(() => requestAnimationFrame(focus))
 }
 
-const focusTerminal = focusPane('terminal', '.screen.active textarea')
+export const focusTerminal: () => void = focusPane('terminal', '.screen.active textarea')
 
 /** A promise covers the cluster, which must not change unseen. */
 const unlessCovered = (action: () => void) => (): void => void (getState().isPromiseShown || action())
@@ -32,7 +32,7 @@ const ALT_KEYS: Readonly<Record<string, () => void>> = {
 const STRICT_ALT_KEYS: readonly string[] = ['Digit1', 'Digit3', 'Digit4']
 const DUMP_ALT_KEYS: readonly string[] = ['Digit1', 'Digit2', 'Digit3']
 
-const isTyping = (target: EventTarget | null): boolean =>
+export const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
 
 export function useShortcuts(help: () => void, strict: boolean): void {

@@ -97,7 +97,7 @@ function Solution({ lines, strings, children }: SolutionProps) {
       <ol>
         {lines.map((line) => (
           <li key={line}>
-            <button type="button" onClick={() => suggestCommand(line)} title={strings.run}>
+            <button type="button" onClick={() => suggestCommand(line)} title={strings.typeCommand}>
               <code>{line}</code>
             </button>
           </li>

@@ -4,7 +4,7 @@ import type { Language } from '../../platform/language.ts'
 import type { WhyQuestion } from '../../session/messages.ts'
 import { AdviceView } from './AdviceView.tsx'
 import { causeOf } from './advice.ts'
-import { useGuide } from './follow.ts'
+import { useGuide } from './guide.ts'
 import { STEP_STRINGS } from './strings.ts'
 
 export function StepCause({

@@ -1,8 +1,7 @@
-/** The notice that leads a reader back to the essay after a slip, and reports on "Catch up to here". */
+/** The notice that leads a reader back to the essay after a slip in the terminal, and says when catching up has started a new cluster. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Language } from '../../platform/language.ts'
-import { sendCommand } from '../../session/cluster-worker.ts'
 import { onHelpUsed } from '../../session/help.ts'
 import { lastSession } from '../../session/recording.ts'
 import { printNote } from '../../session/terminals.ts'
@@ -10,9 +9,11 @@ import { useUiState } from '../../session/use-ui-state.ts'
 import { STRINGS } from '../../ui/strings.ts'
 import { AdviceView } from './AdviceView.tsx'
 import { adviceFor, causeOf } from './advice.ts'
-import { changeGuide, currentGuide, followSteps, useGuide } from './follow.ts'
+import { followSteps } from './follow.ts'
+import { changeGuide, currentGuide, useGuide } from './guide.ts'
 import { OWN_VERSIONS, type Slip } from './model.ts'
 import { PAGE_STEPS } from './page-steps.ts'
+import { showLiveOutputs } from './StepOutput.tsx'
 import { STEP_STRINGS } from './strings.ts'
 
 interface Props {
@@ -21,8 +22,6 @@ interface Props {
 
 /** These may be what the reader wanted. */
 const HARMLESS: readonly Slip['type'][] = ['alreadyDone', 'ahead', 'passed', 'variant']
-
-const undo = (): void => sendCommand({ type: 'undo' })
 
 function CaughtUp({ language }: Props): JSX.Element | null {
   const strings = STEP_STRINGS[language]
@@ -43,6 +42,9 @@ function SlipNotice({ language }: Props): JSX.Element | null {
   if (hasUndoneRepeat) return <AdviceView text={strings.hasUndone} actions={[[STRINGS[language].dismiss, dismiss]]} />
   if (!progress?.slip || progress.slipAction === dismissed || isInWhyPanel) return null
   const { slip } = progress
+  // The essay says it below the command whose button was pressed.
+  if (Object.values(progress.outputs).some((output) => output?.slip && output.action === progress.slipAction))
+    return null
   // FileOfferNotice offers to save the file.
   const lacksFile =
     slip.type === 'alreadyDone' || (slip.type === 'skipped' && PAGE_STEPS[slip.missing]!.type === 'file')
@@ -58,6 +60,7 @@ export function StepNotice({ language }: Props): JSX.Element {
   // After a failed download, the session goes on in a new worker.
   const isOpening = useUiState(({ opening }) => opening)
   useEffect(() => (isOpening ? undefined : followSteps(strings)), [isOpening])
+  useEffect(() => showLiveOutputs(strings), [])
   useEffect(
     () =>
       onHelpUsed((command, terminal) => {
@@ -68,7 +71,6 @@ export function StepNotice({ language }: Props): JSX.Element {
   )
   return (
     <div aria-live="polite">
-      {phase === 'running' && <AdviceView text={strings.catchingUp} actions={[[strings.cancel, undo]]} />}
       {phase === 'ended' && <CaughtUp language={language} />}
       {!phase && <SlipNotice language={language} />}
     </div>

@@ -17,10 +17,9 @@
 import { sendCommand } from '../../session/cluster-worker.ts'
 import { commandKey } from '../../session/command-runs.ts'
 import { showPane } from '../../session/panes.ts'
-import { suggestCommand } from '../../session/terminals.ts'
-import type { Progress, Slip } from './model.ts'
+import type { Blocked, Progress, Slip } from './model.ts'
 import { CONTEXT, commonLength, MAX_QUOTE, nextStepOf, shortened } from './naming.ts'
-import { catchUp, noteClick, PAGE_STEPS, STEP_ELEMENTS } from './page-steps.ts'
+import { catchUp, PAGE_STEPS, STEP_ELEMENTS } from './page-steps.ts'
 import type { StepStrings } from './strings.ts'
 
 export interface Advice {
@@ -48,17 +47,19 @@ function showStep(step: number): void {
   })
 }
 
-function waitAndRun(step: number, millis: number): void {
-  sendCommand({ type: 'wait', millis })
-  noteClick(STEP_ELEMENTS[step]!)
-  suggestCommand(textOf(step), { shouldRun: true })
-}
+/** How long a shell on a node or in a container may take to close. */
+const CLOSING_MILLIS = 1000
 
 /** Ends what keeps the terminal from running the step, and then presses the step's button. */
-function retype(step: number, { obstacle }: Progress): void {
+function retype(step: number, { obstacle }: Pick<Progress, 'obstacle'>): void {
   if (obstacle) sendCommand({ type: 'press', ...obstacle })
-  buttonOf(step).click()
+  setTimeout(() => buttonOf(step).click(), obstacle?.press === 'endOfInput' ? CLOSING_MILLIS : 0)
 }
+
+export const blockedAdvice = (step: number, { by, command, press }: Blocked, strings: StepStrings): Advice => ({
+  text: strings.blocked[by](quote(command)),
+  actions: [[strings.endAndType, () => retype(step, { obstacle: { terminal: 'main', press } })]],
+})
 
 /** The words of `command` that `other` lacks. */
 function wordsOnlyIn(command: string, other: string): string {
@@ -119,12 +120,10 @@ function mistypedAdvice(slip: Extract<Slip, { type: 'mistyped' }>, progress: Pro
 
 /** Names the next step, because a reader who repeats a step may have overlooked the one in between. */
 function wayOn(text: string, progress: Progress, strings: StepStrings): Advice {
-  const step = nextStepOf(progress)
+  const step = nextStepOf(progress, PAGE_STEPS)
   if (step < 0) return { text, actions: [] }
-  const { type } = PAGE_STEPS[step]!
-  const sentence = { command: strings.nextCommand, file: strings.nextFile, pause: strings.nextPause }[type]
-  const name = type === 'pause' ? STEP_ELEMENTS[step]!.querySelector('.code')!.textContent! : quote(textOf(step))
-  return { text: text + sentence(name), actions: [[strings.showNext, () => showStep(step)]] }
+  const sentence = PAGE_STEPS[step]!.type === 'file' ? strings.nextFile : strings.nextCommand
+  return { text: text + sentence(quote(textOf(step))), actions: [[strings.showNext, () => showStep(step)]] }
 }
 
 export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings): Advice {
@@ -141,7 +140,7 @@ export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings):
     case 'ahead':
       return { text: strings.ahead(quote(textOf(slip.missing))), actions: [again, show(slip.missing)] }
     case 'passed':
-      return wayOn(strings.passed, progress, strings)
+      return { text: strings.passed + strings.startsAgain, actions: [again] }
     case 'notCreated':
       return {
         text: strings.notCreated(quote(textOf(step))),
@@ -150,7 +149,7 @@ export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings):
     case 'early':
       return {
         text: strings.early,
-        actions: [slip.hasEffect ? again : [strings.waitAndRun, () => waitAndRun(step, slip.millis)]],
+        actions: [slip.hasEffect ? again : [strings.waitAndRun, () => retype(step, progress)]],
       }
     case 'mistyped':
       return mistypedAdvice(slip, progress, strings)
@@ -166,7 +165,7 @@ export function adviceFor(slip: Slip, progress: Progress, strings: StepStrings):
       }
     case 'differs': {
       const cause = slip.cause ? strings.causes[slip.cause.type](quote(slip.cause.text)) : strings.noCause
-      return { text: strings.differs + cause, actions: [again, show(step)] }
+      return { text: strings.differs + cause + (slip.cause ? strings.startsAgain : ''), actions: [again] }
     }
     case 'alreadyDone':
       return wayOn(strings.alreadyDone, progress, strings)

@@ -1,9 +1,11 @@
 /** The steps of a short lesson, and sessions that follow them or slip. */
-import { beginHistory } from '#engine/cluster/history.ts'
+import { beginHistory, type History } from '#engine/cluster/history.ts'
 import { presetWorld } from '#engine/cluster/presets/presets.ts'
-import { advance, enter, newSession, type Session } from '../../session/worker/session.ts'
-import type { LessonStep } from './model.ts'
+import { advance, advanceUntilIdle, enter, newSession, type Session } from '../../session/worker/session.ts'
+import { actionKey, type CatchUpRequest, type CommandStep, type LessonStep, type ProgressQuery } from './model.ts'
+import { beginCatchUp, continueCatchUp, goOn } from './worker/catch-up.ts'
 import { inputsOf } from './worker/inputs.ts'
+import { type Preparation, preparationFor } from './worker/preparation.ts'
 import { progressOf } from './worker/progress.ts'
 
 export const RUN = 'kubectl run web --image=nginx'
@@ -30,3 +32,30 @@ export const after = (...lines: readonly (string | number)[]) =>
   )
 export const progress = ({ history }: Session) =>
   progressOf(inputsOf(history), history.world.now, { steps, attention: {} })
+
+/** A reader's session, and the steps whose buttons have entered its commands. */
+export interface Reader {
+  readonly session: Session
+  readonly attention: ProgressQuery['attention']
+  readonly preparation?: Preparation
+}
+
+function prepared(session: Session, preparation: Preparation, start: History, request: CatchUpRequest): Session {
+  if (preparation.type === 'start-again') return beginCatchUp(session, start, request)
+  return preparation.type === 'go-on' ? goOn(session, preparation.steps, preparation.awaitsCommand) : session
+}
+
+/** Does what the page and its worker do when the button of a step is pressed. The command is entered, but has had no time to run. */
+export function pressButton(reader: Reader, step: number, essay: readonly LessonStep[] = steps, start = START): Reader {
+  const preparation = preparationFor(reader.session.history, { steps: essay, attention: reader.attention }, step)
+  if (preparation.type === 'blocked' || preparation.type === 'already-running') return { ...reader, preparation }
+  let session = prepared(reader.session, preparation, start, { steps: essay, to: step })
+  while (session.catchUp) session = continueCatchUp(session, () => false)
+  session = advanceUntilIdle(session, () => false)
+  const key = actionKey(session.history.actions.length, session.history.world.now)
+  return {
+    session: enter(session, (essay[step] as CommandStep).command.split('\n')),
+    attention: { ...reader.attention, [key]: { clicked: step, inView: [] } },
+    preparation,
+  }
+}

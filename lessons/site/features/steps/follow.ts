@@ -1,42 +1,24 @@
 /**
- * Keeps the marks of the essay's steps up to date, and holds what the notice and the "Why?" panel say about them.
+ * Keeps the marks of the essay's steps, and the guide with their outputs and slips, up to date.
  *
  * A step gets a tick when it has worked, in either terminal or inside `ssh` or `kubectl exec -it`. Spacing, quotes and
  * short names such as `k` and `svc` make no difference, and a different command with exactly the same effect counts
  * too. A skipped step gets an exclamation mark, unless it only looks at the cluster.
  */
-import { signal } from '@preact/signals-core'
 import { reportBug } from '../../platform/failures.ts'
-import { useSignal } from '../../platform/use-signal.ts'
 import { onCommandSent } from '../../session/cluster-worker.ts'
 import { commandKey } from '../../session/command-runs.ts'
 import { commandHistory, lastSession } from '../../session/recording.ts'
 import { getState, subscribe } from '../../session/state.ts'
 import { stepsQueries } from './ask.ts'
+import { changeGuide, currentGuide } from './guide.ts'
 import { type Attention, actionKey, type Progress, type StepState } from './model.ts'
 import { catchUp, PAGE_STEPS, STEP_ELEMENTS, takeClickedStep } from './page-steps.ts'
 import type { StepStrings } from './strings.ts'
 import { changeRecord, loadRecord } from './tab-record.ts'
 
-export interface Guide {
-  readonly progress?: Progress | undefined
-  /** The `slipAction` whose notice the reader has closed. */
-  readonly dismissed?: number | undefined
-  /** The page has taken a repeat back before the last command. */
-  readonly hasUndoneRepeat?: boolean
-}
-
-const guide = signal<Guide>({})
 /** The lines that have gone to the worker, and are not yet among the session's actions after `from`. */
 let entered: readonly { readonly line: string; readonly from: number; readonly attention: Attention }[] = []
-
-export const currentGuide = (): Guide => guide.peek()
-
-export function changeGuide(change: Guide): void {
-  guide.value = { ...currentGuide(), ...change }
-}
-
-export const useGuide = (): Guide => useSignal(guide)
 
 function markSteps(states: readonly StepState[], strings: StepStrings): void {
   for (const [index, element] of STEP_ELEMENTS.entries()) {
@@ -93,6 +75,8 @@ function beforeLines([line = '']: readonly string[]): void {
   changeGuide({ hasUndoneRepeat: next !== undefined, progress: progress && { ...progress, slip: undefined } })
 }
 
+const OUTPUT_MILLIS = 300
+
 /** Returns the function that stops following. */
 export function followSteps(strings: StepStrings): () => void {
   const { preset = '', restored, isFromLink, actionCount } = getState()
@@ -101,6 +85,7 @@ export function followSteps(strings: StepStrings): () => void {
   let isAsking = false
   let isStopped = false
   let outputs = 0
+  let outputTimer: ReturnType<typeof setTimeout> | undefined
   const show = (progress: Progress): void => {
     if (isStopped) return
     markSteps(progress.states, strings)
@@ -110,13 +95,18 @@ export function followSteps(strings: StepStrings): () => void {
   }
   const refresh = (): void => {
     const { frame, sessionChanges } = getState()
-    if (!frame || isAsking) return
+    if (!frame || isAsking || isStopped) return
     const key = [sessionChanges, outputs, frame.catchUp, frame.busy, frame.second.busy].join()
-    if (key === asked && frame.end < (currentGuide().progress?.changesAt ?? 0)) return
+    if (key === asked) return
     asked = key
     isAsking = true
     keepAttention(preset)
     stepsQueries.progress({ steps: PAGE_STEPS, attention: loadRecord(preset).attention }).then(show, reportBug)
+  }
+  const followOutput = (): void => {
+    outputTimer = undefined
+    if (Object.values(currentGuide().progress?.outputs ?? {}).some((output) => output?.isRunning) || isAsking) outputs++
+    refresh()
   }
   const onChange = (): void => {
     const { frame } = getState()
@@ -128,6 +118,9 @@ export function followSteps(strings: StepStrings): () => void {
       [frame, frame?.second].some((terminal) => /[#$] $/.test(terminal?.printed?.pieces.at(-1)?.text.slice(-2) ?? ''))
     )
       outputs++
+    // A command such as `kubectl rollout status` prints as it goes. Finding the progress takes too long to do it for every line.
+    if (frame?.printed && frame.busy) outputTimer ??= setTimeout(followOutput, OUTPUT_MILLIS)
+    if (currentGuide().blocked && frame?.prompt.endsWith('$ ')) changeGuide({ blocked: undefined })
     refresh()
   }
   const { previous } = loadRecord(preset)
@@ -142,8 +135,9 @@ export function followSteps(strings: StepStrings): () => void {
   onChange()
   return () => {
     isStopped = true
+    clearTimeout(outputTimer)
     for (const stop of subscriptions) stop()
     markSteps([], strings)
-    changeGuide({ progress: undefined, dismissed: undefined, hasUndoneRepeat: false })
+    changeGuide({ progress: undefined, dismissed: undefined, hasUndoneRepeat: false, blocked: undefined })
   }
 }

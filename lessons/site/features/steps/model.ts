@@ -25,6 +25,13 @@ export interface Deviation {
   readonly text: string
 }
 
+/** A step cannot reach the reader's own shell, because of an open quote, or because `command` still runs. `press` ends that. */
+export interface Blocked {
+  readonly by: 'quote' | 'program' | 'shell'
+  readonly command: string
+  readonly press: 'interrupt' | 'endOfInput'
+}
+
 /** How the last command has left the essay's path. `step` is the step that the reader ran or meant. */
 export type Slip = { readonly step: number } & (
   | { readonly type: 'skipped'; readonly missing: number; readonly wasTried: boolean }
@@ -39,12 +46,7 @@ export type Slip = { readonly step: number } & (
   | { readonly type: 'mistyped'; readonly typed: string; readonly hasEffect: boolean; readonly noticedAt?: number }
   /** The command has shown something else than the step would, which the reader may have wanted. */
   | { readonly type: 'variant'; readonly typed: string }
-  /** The step has not reached the reader's own shell, because of an open quote, or because `command` still runs. */
-  | {
-      readonly type: 'blocked'
-      readonly by: 'quote' | 'program' | 'shell'
-      readonly command: string
-    }
+  | ({ readonly type: 'blocked' } & Omit<Blocked, 'press'>)
   | { readonly type: 'differs'; readonly cause?: Deviation | undefined }
   /** A repeat that changed nothing. */
   | { readonly type: 'alreadyDone' }
@@ -52,8 +54,24 @@ export type Slip = { readonly step: number } & (
   | { readonly type: 'repeated'; readonly undoneBefore: readonly number[] }
 )
 
+/** What a step has printed in the reader's cluster. */
+export interface LiveOutput {
+  readonly text: string
+  /** The Chinese translations of lines that have to stay as they are. */
+  readonly notes: readonly string[]
+  /** The position of its command among the session's actions. */
+  readonly action: number
+  /** The reader has pressed the step's button. */
+  readonly isPressed: boolean
+  readonly isRunning: boolean
+  /** Why it is not the output that the essay shows. */
+  readonly slip?: Slip | undefined
+}
+
 export interface Progress {
   readonly states: readonly StepState[]
+  /** By step. */
+  readonly outputs: Readonly<Record<number, LiveOutput | undefined>>
   /** The step after the furthest one that the reader has tried. */
   readonly reached: number
   /** The step after the furthest one that has worked. */
@@ -62,9 +80,7 @@ export interface Progress {
   /** The position of the slip's command among the session's actions. */
   readonly slipAction?: number | undefined
   /** The key that brings the reader's own prompt back, if the last command has not. */
-  readonly obstacle?: { readonly terminal: 'main' | 'second'; readonly press: 'interrupt' | 'endOfInput' } | undefined
-  /** The simulated time at which the next pause is over. */
-  readonly changesAt: number
+  readonly obstacle?: { readonly terminal: 'main' | 'second'; readonly press: Blocked['press'] } | undefined
 }
 
 /** Where in the essay the reader was when they entered a command, which the essay may have several times. */

@@ -1,5 +1,5 @@
 /** Chooses and shortens the steps that a notice names. */
-import type { Progress } from './model.ts'
+import type { LessonStep, Progress } from './model.ts'
 
 export const MAX_QUOTE = 70
 
@@ -19,6 +19,6 @@ export function shortened(text: string, others: readonly string[]): string {
   return text.replace(/./gs, (character, at: number) => (isKept(at) ? character : isKept(at - 1) ? '…' : ''))
 }
 
-/** It may be a command, a file or a pause. Returns -1 after the last step. */
-export const nextStepOf = ({ next, states }: Progress): number =>
-  states.findIndex((state, index) => index >= next && state !== 'done')
+/** The next command or file. Returns -1 after the last step. */
+export const nextStepOf = ({ next, states }: Progress, steps: readonly LessonStep[]): number =>
+  states.findIndex((state, index) => index >= next && state !== 'done' && steps[index]!.type !== 'pause')

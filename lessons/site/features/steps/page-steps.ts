@@ -1,4 +1,4 @@
-/** The steps of the open essay with their elements, which type-buttons.ts collects. */
+/** The steps of the open essay with their elements, which code-blocks.ts collects. */
 
 import { reportBug } from '../../platform/failures.ts'
 import { pageLanguage } from '../../platform/language.ts'
@@ -13,12 +13,16 @@ export const PAGE_STEPS: LessonStep[] = []
 /** The line or the file block of each step. */
 export const STEP_ELEMENTS: HTMLElement[] = []
 
-export function registerStep(element: HTMLElement, step: LessonStep): void {
-  PAGE_STEPS.push(step)
+/** The place for the live output of each command. */
+export const OUTPUT_ELEMENTS: Map<number, HTMLElement> = new Map()
+
+/** Returns the position of the step. */
+export function registerStep(element: HTMLElement, step: LessonStep): number {
   STEP_ELEMENTS.push(element)
+  return PAGE_STEPS.push(step) - 1
 }
 
-/** Brings the cluster to the point just before that step. */
+/** Starts the cluster again, and brings it to the point just before that step. */
 export function catchUp(to: number, { runsStep = false } = {}): void {
   const { preset, seed } = runningOrigin() ?? {}
   if (preset === undefined || seed === undefined) return

@@ -246,8 +246,10 @@ test.each([
   expect(inputsOf(after(`ssh node-1 ${command}`, 2000).history).map(hasEffect)).toEqual([expected]),
 )
 
-test('a pause is the next step until it is over', () =>
-  expect([after(RUN, RUN), after(RUN, RUN, 20_000)].map(progress).map(nextStepOf)).toEqual([1, 2]))
+test('a pause is never named as the next step, because the button after it waits', () =>
+  expect([after(RUN, RUN), after(RUN, RUN, 20_000)].map((session) => nextStepOf(progress(session), steps))).toEqual([
+    2, 2,
+  ]))
 
 test('a shortened command keeps what tells it from the other steps', () => {
   const taint = 'kubectl taint node node-1 node.cloudprovider.kubernetes.io/uninitialized'

@@ -79,7 +79,9 @@ export function useVisits(language: Language, isActive: boolean): readonly [Visi
     }
     const keepVisiting = async (): Promise<void> => {
       while (isCurrent) {
-        if (!document.hidden && worldVersion() !== visited) await visit()
+        // A catch-up rushes through states of the shop that the reader has not asked to see.
+        const isWatched = !document.hidden && getState().frame?.catchUp !== 'running'
+        if (isWatched && worldVersion() !== visited) await visit()
         await pause(interval)
       }
     }

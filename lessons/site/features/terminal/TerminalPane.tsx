@@ -1,32 +1,37 @@
 /** The workstation's two terminals, with a plain input line and extra keys for touch devices. */
 
-import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { signal } from '@preact/signals-core'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { watchTheme } from '../../platform/theme.ts'
+import { useSignal } from '../../platform/use-signal.ts'
 import { queriesOf, sendCommand, sessionQueries } from '../../session/cluster-worker.ts'
 import { isOutsideExercise } from '../../session/clusters.ts'
 import { offerFilesFor } from '../../session/file-offer.ts'
 import { whenWorkspaceNeeded } from '../../session/follow-reader.ts'
+import { changeHelpSettings } from '../../session/help.ts'
 import type { TerminalName } from '../../session/messages.ts'
 import { commandHistory } from '../../session/recording.ts'
 import { getState, notify, select, subscribe } from '../../session/state.ts'
 import {
+  onCommandEntered,
   onCommandSuggested,
   onPrinted,
   onSecondTerminalWanted,
   printNote,
   suggestCommand,
 } from '../../session/terminals.ts'
-import { useIsDump, useUiState } from '../../session/use-ui-state.ts'
-import { WhyButton } from '../../session/WhyButton.tsx'
-import { OffersWhy } from '../../session/why.ts'
+import { useUiState } from '../../session/use-ui-state.ts'
 import type { Scene } from '../../ui/cluster/scene.ts'
 import { NotLoaded } from '../../ui/NotLoaded.tsx'
 import type { Strings } from '../../ui/strings.ts'
 import { listedTasks } from '../tasks/listed-tasks.ts'
 import { hasAnswerCommand, resolveAnswers } from './answer-command.ts'
+import { TerminalStatus } from './TerminalStatus.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
 
 const terminalQueries = queriesOf<typeof import('./queries.ts')>('terminal/queries')
+
+const SCROLLED_UP = { main: signal(false), second: signal(false) }
 
 function selectionFor(scene: Scene | undefined, word: string): { resource: string; key: string } | undefined {
   if (!scene) return undefined
@@ -78,6 +83,10 @@ async function open(
     pasted: offerFilesFor,
     refuse: (characters) => notify(strings.tooLong.replace('{size}', String(Math.round(characters / 1000)))),
     complete: (line) => terminalQueries.completion(line, terminal),
+    resized: (width) => changeHelpSettings({ width }),
+    scrolled: (isUp) => {
+      SCROLLED_UP[terminal].value = isUp
+    },
     isObjectName: (word) => selectionFor(getState().scene, word) !== undefined,
     select: (word) => select(selectionFor(getState().scene, word)),
   })
@@ -89,6 +98,7 @@ function connect(screen: TerminalScreen, terminal: TerminalName): () => void {
     screen.setPrompt((terminal === 'main' ? frame : frame?.second)?.prompt ?? '')
   }
   const subscriptions = [onPrinted(terminal, screen.print), subscribe(followPrompt), watchTheme(screen.setDark)]
+  if (terminal === 'main') subscriptions.push(onCommandEntered(screen.remember))
   followPrompt()
   return () => {
     for (const stop of subscriptions) stop()
@@ -249,24 +259,6 @@ function Starters({ strings }: { readonly strings: Strings }) {
   )
 }
 
-/** Offers "Why?" after a failed line: for the active terminal, or else for the other one. */
-function FailedLine({ strings, names }: { readonly strings: Strings; readonly names: readonly TerminalName[] }) {
-  const failed = {
-    main: useUiState(({ frame }) => frame?.hasFailed),
-    second: useUiState(({ frame }) => frame?.second.hasFailed),
-  }
-  const offersWhy = useContext(OffersWhy)
-  const isDump = useIsDump()
-  const terminal = offersWhy && !isDump ? names.find((name) => failed[name]) : undefined
-  const place = names.length > 1 ? `${strings.terminal} ${terminal === 'main' ? 1 : 2} · ` : ''
-  return (
-    <div class="failed-line" aria-live="polite">
-      {terminal && <span>{place + strings.lastCommandFailed}</span>}
-      {terminal && <WhyButton question={{ type: 'terminal', terminal }} text={strings.why} />}
-    </div>
-  )
-}
-
 interface TerminalPaneProps {
   readonly strings: Strings
   /** Playground mode, without a lesson. */
@@ -384,15 +376,20 @@ export function TerminalPane({ strings, free }: TerminalPaneProps) {
       }),
     [active],
   )
+  const isScrolledUp = { main: useSignal(SCROLLED_UP.main), second: useSignal(SCROLLED_UP.second) }
   const names: readonly TerminalName[] = hasSecond ? ['main', 'second'] : ['main']
   return (
     <section class="terminal-pane" aria-label={strings.terminal}>
       <div class="terminal-bar">
         {free && <Starters strings={strings} />}
-        <FailedLine strings={strings} names={active === 'main' ? names : names.toReversed()} />
+        <TerminalStatus
+          strings={strings}
+          names={active === 'main' ? names : names.toReversed()}
+          hasMoreBelow={isScrolledUp[active]}
+        />
         {hasSecond && <TerminalTabs {...{ strings, active, show, hideSecond }} />}
       </div>
-      <div class="screens">
+      <div class="screens" data-hint={strings.typeHere}>
         {names.map((name) => (
           <Screen key={name} {...{ strings, name, screens }} isActive={name === active} activate={setActive} />
         ))}

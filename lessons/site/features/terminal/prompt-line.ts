@@ -5,6 +5,7 @@
 import type { Terminal } from '@xterm/xterm'
 import type { Completions } from '#engine/cluster/terminal/completion.ts'
 import { cursorAfter } from '#engine/std/cell-width.ts'
+import { wrapText } from '#engine/std/wrap-text.ts'
 import type { OutputChunk } from '../../session/messages.ts'
 import { parseInput } from '../../ui/keyboard/keys.ts'
 import {
@@ -29,6 +30,10 @@ export interface TerminalHost {
   readonly pasted: (line: string) => void
   /** Called when input is too long for the prompt. */
   readonly refuse: (length: number) => void
+  /** Called with the columns that fit the screen, whenever its size changes. */
+  readonly resized: (columns: number) => void
+  /** Called with whether the view is above the prompt. */
+  readonly scrolled: (isUp: boolean) => void
   /** Whether a word names an object on the map. */
   readonly isObjectName: (word: string) => boolean
   readonly select: (word: string) => void
@@ -84,9 +89,13 @@ const styled = (style: string, text: string): string =>
 /** The shell announces a background job on stderr, as in `[1] 1001`, but that is no error. */
 const JOB_NOTICE = /^\[\d+\] \d+\n$/
 
-function coloured({ stream, text }: OutputChunk): string {
+/** A note is kubefold's own prose, so it wraps between words. */
+const wrapNote = (text: string, columns: number): string =>
+  text.replace(/.+/g, (line) => wrapText(line, columns).trimEnd())
+
+function coloured({ stream, text }: OutputChunk, columns: number): string {
   if (stream === 'stderr') return toCrlf(JOB_NOTICE.test(text) ? text : styled('31', text))
-  if (stream === 'note') return toCrlf(styled('33', text))
+  if (stream === 'note') return toCrlf(styled('33', wrapNote(text, columns)))
   if (stream === 'stdout') return toCrlf(text)
   const [, prompt = '', rest = text] = PROMPT.exec(text) ?? []
   return styled('32', prompt) + toCrlf(styled('1', rest))
@@ -234,7 +243,7 @@ export function print(
   const start = shouldClear ? CLEAR_SCREEN : erase(promptLine)
   if (shouldClear) promptLine.openText = ''
   promptLine.rowsAbove = 0
-  const joined = promptLine.openText + pieces.map(coloured).join('')
+  const joined = promptLine.openText + pieces.map((piece) => coloured(piece, promptLine.columns)).join('')
   // The open line is drawn again with each print, so one that keeps growing gives up its full rows. A prompt may follow a long token.
   const keepsGrowing = promptLine.openText !== '' && !/\n|[#$] $/.test(joined)
   const text = keepsGrowing ? wrapLines(joined, promptLine.columns) : joined
@@ -263,4 +272,10 @@ export function setCommand(promptLine: PromptLine, command: string): void {
   promptLine.line = { ...newLine(promptLine.line.before), text: command, cursor: command.length }
   redraw(promptLine)
   promptLine.terminal.scrollToBottom()
+}
+
+/** Adds a command to the history, and keeps the line that the user has begun. */
+export function remember(promptLine: PromptLine, command: string): void {
+  const { before, at } = submitLine({ ...promptLine.line, text: command })
+  promptLine.line = { ...promptLine.line, before, at }
 }

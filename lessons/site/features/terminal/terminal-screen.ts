@@ -10,6 +10,7 @@ import { type ILink, type ITheme, Terminal } from '@xterm/xterm'
 import type { OutputChunk, TerminalName } from '../../session/messages.ts'
 import { onKeylessInput } from './keyless-input.ts'
 import { rejectLargePastes } from './large-paste.ts'
+import { followLongOutput, PROMPT_ROWS } from './long-output.ts'
 import { measureRowsLater } from './measure-rows-later.ts'
 import {
   handleInput,
@@ -18,6 +19,7 @@ import {
   newPromptLine,
   type PromptLine,
   print,
+  remember,
   setCommand,
   setPrompt,
   type TerminalHost,
@@ -29,6 +31,8 @@ export interface TerminalScreen {
   readonly setPrompt: (prompt: string) => void
   /** Puts a command at the prompt without running it. */
   readonly propose: (command: string) => void
+  /** Adds a command that the page has entered to the history. */
+  readonly remember: (command: string) => void
   /** Removes the command from the prompt and returns it. A command stays if it has several lines, or has been entered. */
   readonly takeLine: () => string
   /** Sends a key from the touch keyboard. */
@@ -141,7 +145,10 @@ function fitTo(element: HTMLElement, promptLine: PromptLine): ResizeObserver {
   promptLine.terminal.loadAddon(fit)
   const resize = () => {
     const size = element.clientWidth > 0 ? fit.proposeDimensions() : undefined
-    if (size && size.cols > 0 && size.rows > 0) layOut(promptLine, size.cols, size.rows)
+    if (!size || !(size.cols > 0 && size.rows > 0)) return
+    promptLine.host.resized(size.cols)
+    layOut(promptLine, size.cols, size.rows)
+    if (size.rows <= PROMPT_ROWS) promptLine.terminal.scrollToBottom()
   }
   const observer = new ResizeObserver(resize)
   observer.observe(element)
@@ -168,16 +175,23 @@ export function openTerminal(element: HTMLElement, name: TerminalName, host: Ter
   terminal.onData(typeAhead.input)
   onKeylessInput(terminal.textarea!, (text) => terminal.input(text))
   const observer = fitTo(element, promptLine)
+  const longOutput = followLongOutput(terminal)
+  terminal.onScroll(() => host.scrolled(terminal.buffer.active.viewportY < terminal.buffer.active.baseY))
   return {
     print: (pieces, shouldClear, prompt) => {
-      if (pieces.some(({ stream }) => stream === 'typed')) element.scrollLeft = 0
+      const typed = pieces.filter(({ stream }) => stream === 'typed')
+      if (typed.length > 0) element.scrollLeft = 0
+      // Several commands arrive together after a catch-up, and the whole output after an Undo.
+      if (typed.length === 1 && !shouldClear) longOutput.commandBegins()
       print(promptLine, pieces, shouldClear, prompt)
+      if (prompt) longOutput.commandEnds()
     },
     setPrompt: (prompt) => setPrompt(promptLine, prompt),
     propose: (command) => {
       typeAhead.discardEarly()
       setCommand(promptLine, command)
     },
+    remember: (command) => remember(promptLine, command),
     takeLine: () => {
       const { text } = promptLine.line
       if (text.includes('\n') || typeAhead.awaitsCluster()) return ''

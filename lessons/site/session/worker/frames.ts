@@ -7,7 +7,7 @@ import { canUndo, type History, sharedFrom, startTimeOf } from '#engine/cluster/
 import { networkPart } from '#engine/cluster/lazy-routes.ts'
 import { pendingSearchesOf } from '#engine/cluster/terminal/hosted-search.ts'
 import type { PrintedText, Terminal } from '#engine/cluster/terminal/terminal.ts'
-import { hasLastLineFailed, promptOf } from '#engine/cluster/terminal/terminal.ts'
+import { foregroundPrompt, hasLastLineFailed, promptOf } from '#engine/cluster/terminal/terminal.ts'
 import { isObserved, type World } from '#engine/cluster/world.ts'
 import { editorIn } from '#engine/shell/commands/editors.ts'
 import { isIdle } from '#engine/shell/state.ts'
@@ -74,7 +74,9 @@ const oldestSearchIn = (world: World): TerminalSearch | undefined =>
 const isSameOutput = (one: PrintedText | undefined, other: PrintedText | undefined): boolean =>
   one?.at === other?.at && one?.text === other?.text && one?.stream === other?.stream
 
-export const chineseOutput = lazyPart<typeof import('../chinese/terminal.ts')>('chinese')
+export const chineseOutput = lazyPart<typeof import('../chinese/terminal.ts') & typeof import('../chinese/output.ts')>(
+  'chinese',
+)
 
 export const dumps = lazyPart<
   typeof import('#engine/cluster/observed/terminal/world.ts') & typeof import('../../ui/cluster/observed-scene.ts')
@@ -102,6 +104,7 @@ function terminalFrame(terminal: Terminal, sent: SentOutput, session: Session): 
   const frame = {
     prompt: busy ? '' : promptOf(terminal),
     busy,
+    ...(foregroundPrompt(terminal) !== undefined && { hasOwnPrompt: true as const }),
     ...(hasLastLineFailed(terminal) && { hasFailed: true as const }),
     ...(terminal.helpRequests && { helpCounts: terminal.helpRequests.counts }),
     ...(printed && { printed }),

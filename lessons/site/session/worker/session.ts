@@ -69,7 +69,7 @@ export interface Session {
   /** The latest facts with their worlds, oldest first, from which the map tells who did what. They are never stored. */
   readonly transitions: readonly Transition[]
   readonly helpSettings?: HelpSettings
-  /** Set while "Catch up to here" runs the steps of an essay. The user's lines wait for it. */
+  /** Set while a catch-up runs the steps of an essay. The user's lines wait for it. */
   readonly catchUp?: CatchUp | undefined
   readonly jumps?: readonly Jump[]
   /** The editor's last save while the user typed, and the world just after it. */

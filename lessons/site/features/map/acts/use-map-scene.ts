@@ -74,7 +74,7 @@ export function useMapScene(isVisible: boolean, topic: Topic | undefined, showsA
       }),
     [],
   )
-  // "Catch up to here" replaces the cluster without a command.
+  // Catching up with an essay changes the cluster without a command.
   const catchUp = useUiState(({ frame }) => frame?.catchUp)
   useEffect(() => void (catchUp && interrupt(true)), [catchUp])
 

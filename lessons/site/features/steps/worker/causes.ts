@@ -30,11 +30,12 @@ export function missingStep(walk: Walk, run: Run, step: number): Slip | undefine
   return { type: 'skipped', step, missing, wasTried: attempt !== undefined }
 }
 
-function remainingWait(walk: Walk, run: Run, step: number): number {
+/** How much longer than `now` the essay waits before that step. */
+export function remainingWait(walk: Walk, now: number, step: number): number {
   const endOf = (earlier: Run): number => earlier.compareWith('')?.endedAt ?? earlier.at
   const pauses = walk.steps.flatMap(({ type }, index) => (type === 'pause' && index < step ? index : []))
   const ends = pauses.map((pause) => endOfPause(walk, pause, pause === pauses.at(-1) ? endOf : undefined) ?? 0)
-  return Math.max(0, ...ends) - run.at
+  return Math.max(0, ...ends) - now
 }
 
 /** More than a command takes that has nothing to wait for. */
@@ -74,7 +75,7 @@ export function slipOfStep(walk: Walk, run: Run, known: KnownCommand): Slip | un
   if (missing || run.state !== 'ended') return missing
   const file = unsavedFor(walk, known).find((index) => !hasOwnVersion(walk, index))
   if (file !== undefined) return { type: 'skipped', step, missing: file, wasTried: false }
-  const millis = remainingWait(walk, run, step)
+  const millis = remainingWait(walk, run.at, step)
   if (millis > 0) return { type: 'early', step, millis, hasEffect: known.changes && hasEffect(run) }
   const wait = skippedWait(walk, run, step)
   if (wait) return { type: 'skipped', step, missing: wait.index, wasTried: walk.attempts.has(wait.index) }

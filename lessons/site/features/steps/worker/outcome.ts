@@ -9,9 +9,9 @@ import { surplus } from './spelling.ts'
 /** `differs`: the command has worked, but shows something else. */
 export type Outcome = 'same' | 'differs' | 'failed'
 
-/** Generated names, ages, addresses, times and IDs differ from run to run. */
+/** Generated names, ages, addresses, times, IDs and the counts of Events differ from run to run. */
 const VARYING =
-  /-[bcdfghj-np-tv-xz24-9]{5,10}\b|\b(\d+(ms|[smhd]))+\b|\d+([.:]\d+)+|\b(?=[a-f]*\d)[\da-f]{4,}\b|\bnode-\d/g
+  /-[bcdfghj-np-tv-xz24-9]{5,10}\b|\b(\d+(ms|[smhd]))+\b|\d+([.:]\d+)+|\b(?=[a-f]*\d)[\da-f]{4,}\b|\bnode-\d|(?<=\()x\d+/g
 
 const shapeOf = (output: string): string => output.replace(VARYING, '').split(/\s+/).filter(Boolean).sort().join(' ')
 

@@ -1,5 +1,5 @@
 /**
- * Carries the reader's files over to the cluster that "Catch up to here" has started.
+ * Carries the reader's files over to the cluster that a catch-up has started.
  *
  * The reader's own files in the home directory stay. Changed files of the lesson, and the reader's files in the
  * lesson's folders or in `/tmp`, move to a numbered folder in `my-versions`. Files on nodes and in containers, and the

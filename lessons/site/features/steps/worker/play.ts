@@ -1,4 +1,4 @@
-/** Runs the steps of an essay. "Catch up to here" and the test of the transcripts both use it, so they reach the same cluster. */
+/** Runs the steps of an essay. Catching up and the test of the transcripts both use it, so they reach the same cluster. */
 import type { Fact } from '#engine/cluster/fact.ts'
 import { advanceHistory, applyAction, type History } from '#engine/cluster/history.ts'
 import { runUntil } from '#engine/cluster/run.ts'
@@ -15,18 +15,20 @@ export interface RunningStep {
   readonly endsAtPrompt: boolean
 }
 
-function factsOf(step: LessonStep, settings: HelpSettings): readonly Fact[] {
+export function factsOf(step: LessonStep, settings: HelpSettings = {}): readonly Fact[] {
   if (step.type === 'pause') return []
   if (step.type === 'file') return [{ type: 'file/saved', terminal, path: `${HOME}/${step.name}`, text: step.text }]
   return step.command.split('\n').map((line) => ({ type: 'line/entered', terminal, line, ...settings }))
 }
 
+export const runningCommand = ({ world }: History): RunningStep => ({
+  deadline: world.now + hours(1),
+  endsAtPrompt: true,
+})
+
 export const startStep = (history: History, step: LessonStep, settings: HelpSettings = {}): [History, RunningStep] => [
   factsOf(step, settings).reduce(applyAction, history),
-  {
-    deadline: history.world.now + (step.type === 'pause' ? step.millis : hours(1)),
-    endsAtPrompt: step.type !== 'pause',
-  },
+  step.type === 'pause' ? { deadline: history.world.now + step.millis, endsAtPrompt: false } : runningCommand(history),
 ]
 
 /** Runs until the step is over or `shouldYield` returns true. Also returns the step if it is still running. */

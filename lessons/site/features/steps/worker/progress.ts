@@ -2,6 +2,7 @@
 import { actionKey, type Progress, type ProgressQuery, type Slip, type StepState } from '../model.ts'
 import { followRun } from './follow-run.ts'
 import type { Input, Run } from './inputs.ts'
+import { liveOutputsOf } from './live-outputs.ts'
 import { beginWalk, endOfPause, missingBefore, type Walk } from './walk.ts'
 
 const isSameFile = (step: Walk['steps'][number], { name, text }: Walk['saved'][number]): boolean =>
@@ -36,18 +37,28 @@ function obstacleOf({ state, opener, terminal }: Run): Progress['obstacle'] {
   return opener ? { terminal, press: 'endOfInput' } : undefined
 }
 
-export function progressOf(inputs: readonly Input[], now: number, { steps, attention }: ProgressQuery): Progress {
+const asksForHelp = ({ typed }: Run): boolean => /^\s*(why|hint|help)\b/.test(typed)
+
+interface FollowedInputs extends Pick<Progress, 'slip' | 'slipAction'> {
+  readonly walk: Walk
+  readonly lastRun: Run | undefined
+}
+
+export function followInputs(inputs: readonly Input[], { steps, attention }: ProgressQuery): FollowedInputs {
   const walk = beginWalk(steps)
-  const relevant = inputs.filter((input) => input.type !== 'run' || !/^\s*(why|hint|help)\b/.test(input.typed))
-  const lastRun = relevant.findLast((input) => input.type === 'run')
+  const lastRun = inputs.findLast((input): input is Run => input.type === 'run' && !asksForHelp(input))
   let last: Pick<Progress, 'slip' | 'slipAction'> = {}
-  for (const input of relevant) {
+  for (const input of inputs) {
     const { action } = input
     if (input.type === 'run') {
       const { position } = walk
       const known = walk.deviations.length
       const seen = attention[actionKey(action, input.at)] ?? { inView: [] }
-      const slip = /^\s*(exit|logout)\s*$/.test(input.typed) ? undefined : followRun(walk, input, seen)
+      const isNoStep = asksForHelp(input) || /^\s*(exit|logout)\s*$/.test(input.typed)
+      const slip = isNoStep ? undefined : followRun(walk, input, seen)
+      const pressed = walk.commands.find(({ index, command }) => index === seen.clicked && command === input.typed)
+      if (pressed) walk.pressed.set(pressed.index, { run: input, slip })
+      if (asksForHelp(input)) continue
       // A further change may be the reader's own repair of a typo.
       const isAside =
         walk.position === position && (walk.deviations.length === known || (!slip && last.slip?.type === 'repeated'))
@@ -64,14 +75,18 @@ export function progressOf(inputs: readonly Input[], now: number, { steps, atten
     walk.deviations.push({ type: input.type === 'save' ? 'file' : 'fault', text, action, words: [] })
     last = {}
   }
-  const ends = steps.flatMap(({ type }, index) => (type === 'pause' ? (endOfPause(walk, index) ?? []) : []))
+  return { ...last, walk, lastRun }
+}
+
+export function progressOf(inputs: readonly Input[], now: number, query: ProgressQuery, isChinese = false): Progress {
+  const { walk, lastRun, slip, slipAction } = followInputs(inputs, query)
   return {
-    ...last,
-    slip: withoutLoss(walk, last.slip),
+    slip: withoutLoss(walk, slip),
+    slipAction,
     obstacle: lastRun && obstacleOf(lastRun),
     states: statesOf(walk, now),
+    outputs: liveOutputsOf(walk, isChinese),
     reached: walk.tried + 1,
     next: walk.position + 1,
-    changesAt: Math.min(...ends.filter((end) => end > now)),
   }
 }

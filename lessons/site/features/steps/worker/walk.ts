@@ -22,6 +22,8 @@ export interface Walk {
   readonly steps: readonly LessonStep[]
   readonly commands: readonly KnownCommand[]
   readonly done: Map<number, Completion>
+  /** The last run of each step that its button has started. */
+  readonly pressed: Map<number, { readonly run: Run; readonly slip: Slip | undefined }>
   /** The last slip at each step. */
   readonly attempts: Map<number, Slip>
   readonly saved: LessonFile[]
@@ -42,8 +44,18 @@ export function beginWalk(steps: readonly LessonStep[]): Walk {
   const commands = steps.flatMap((step, index) =>
     step.type === 'command' ? { ...step, index, key: keyOf(step.command), changes: isChangingStep(step) } : [],
   )
-  const records = { done: new Map(), attempts: new Map(), saved: [], deviations: [], parts: new Set<string>() }
-  return { steps, commands, ...records, position: -1, tried: -1 }
+  return {
+    steps,
+    commands,
+    done: new Map(),
+    pressed: new Map(),
+    attempts: new Map(),
+    saved: [],
+    deviations: [],
+    parts: new Set(),
+    position: -1,
+    tried: -1,
+  }
 }
 
 export const missingBefore = ({ commands, done }: Walk, step: number): readonly KnownCommand[] =>

@@ -1,15 +1,14 @@
 /**
- * Makes the code blocks of a lesson interactive. A command gets a button that puts it at the prompt, a block with a
- * title gets one that saves it as a file, and a `+5s` line gets one that advances the cluster's clock. In an essay, these are
- * its steps, and each block also gets "Catch up to here".
+ * Makes the code blocks of a page interactive. A block with a title gets a button that saves it as a file, and a `+5s` line becomes
+ * the label "5 seconds later" of the next command.
  *
- * On a phone, the button ▸ runs the command at once and shows its output, and the tab Lesson leads back to the same
- * place in the text. To change the command, the reader taps the field below the terminal, then ↑, and then the field
- * again.
+ * In an essay, the button of a command runs it in its place (`run-step.ts`). On other pages, the commands are examples that the reader
+ * may have to change, so the button only puts one at the prompt. A phone has no Enter key at hand, and runs it at once.
  */
 
 import { EXIT_COMMENT, exitCodesIn } from '#engine/grading/exit-comment.ts'
 import { parseDuration } from '#engine/std/duration.ts'
+import { reportBug } from '../../platform/failures.ts'
 import { pageLanguage } from '../../platform/language.ts'
 import { sendCommand } from '../../session/cluster-worker.ts'
 import { currentCluster, showCluster } from '../../session/clusters.ts'
@@ -20,7 +19,7 @@ import { getState, notify, subscribe } from '../../session/state.ts'
 import { isTableRow } from '../../session/table-row.ts'
 import { suggestCommand } from '../../session/terminals.ts'
 import { STRINGS, type Strings } from '../../ui/strings.ts'
-import { catchUp, noteClick, PAGE_STEPS, registerStep } from './page-steps.ts'
+import { OUTPUT_ELEMENTS, registerStep } from './page-steps.ts'
 
 const pageStrings = (): Strings => STRINGS[pageLanguage()]
 
@@ -81,6 +80,8 @@ function addSaveButton(frame: HTMLElement, file: LessonFile): void {
 const newSpan = (className: string, textContent: string): HTMLSpanElement =>
   Object.assign(document.createElement('span'), { className, textContent })
 
+const newDiv = (className: string): HTMLDivElement => Object.assign(document.createElement('div'), { className })
+
 /** Browsers break lines after a hyphen, which would split `--image` in two. */
 function markFlagsAndExitCode(code: Element): void {
   const [comment, exitCode] = EXIT_COMMENT.exec(code.textContent!) ?? []
@@ -92,36 +93,70 @@ function markFlagsAndExitCode(code: Element): void {
   code.append(label)
 }
 
-function hideEnterHint(): void {
-  document.querySelector('.type-button[data-hint]')?.removeAttribute('data-hint')
+/** Puts the printed output and the place of the live one into the same cell, so that one replaces the other without moving the page. */
+function addOutputPlace(line: Element, step: number): void {
+  let last = line
+  while (last.nextElementSibling && /^>( |$)/.test(textOf(last.nextElementSibling))) last = last.nextElementSibling
+  const printed = newDiv('printed-output')
+  while (last.nextElementSibling && !/^(\$ |#)/.test(textOf(last.nextElementSibling)))
+    printed.append(last.nextElementSibling)
+  const live = newDiv('live-place')
+  const cell = newDiv('step-output')
+  cell.append(printed, live)
+  last.after(cell)
+  OUTPUT_ELEMENTS.set(step, live)
 }
 
-/** The button only types, so that the reader can predict the output or change the command. */
-function showEnterHint(button: HTMLButtonElement): void {
-  hideEnterHint()
-  button.dataset.hint = pageStrings().pressEnter
-  addEventListener('keydown', hideEnterHint, { once: true, capture: true })
-  addEventListener('pointerdown', hideEnterHint, { once: true, capture: true })
+/** The last command of a block shows the result that the reader was asked to predict. */
+function revealPrediction(line: Element): void {
+  const answer = line.closest('.expressive-code')!.nextElementSibling
+  const isLast = line.matches(':not(:has(~ .command))')
+  if (isLast && answer?.matches('details.prediction')) answer.setAttribute('open', '')
 }
 
-function addTypeButton(line: HTMLElement, files: readonly LessonFile[], earlier: number): void {
+async function runInPlace(button: HTMLElement, step: number, command: string): Promise<void> {
+  button.ariaBusy = 'true'
+  const code = await import('./run-step.ts').catch(() => undefined)
+  if (code) await code.runStep(step, command).catch(reportBug)
+  else notify(pageStrings().paneNotLoaded)
+  button.ariaBusy = null
+  revealPrediction(button.parentElement!)
+}
+
+interface CommandContext {
+  readonly isEssay: boolean
+  /** The file blocks so far. The list grows as the page is read. */
+  readonly files: readonly LessonFile[]
+  /** The pause before the command. */
+  readonly millis: number
+}
+
+function addCommandButton(line: HTMLElement, { isEssay, files, millis }: CommandContext): void {
   const command = commandAt(line).replace(EXIT_COMMENT, '')
+  const earlier = files.length
   const unsavedFiles = () => filesToSave(command, files, earlier, savedVersions)
   const exitCodes = exitCodesIn(commandAt(line))
-  registerStep(line, { type: 'command', command, output: outputAt(line), exitCodes })
+  const step = registerStep(line, { type: 'command', command, output: outputAt(line), exitCodes })
   registerLessonCommand({ command, line, unsavedFiles })
-  // A phone has no Enter key at hand, so there the button also runs the command. styles/touch.css has the same query.
+  // styles/touch.css has the same query.
   const shouldRun = matchMedia('(pointer: coarse), (width < 30rem)').matches
-  const button = newButton('type-button', '▸', pageStrings()[shouldRun ? 'runAtOnce' : 'run'], () => {
+  const typeCommand = (): void => {
     for (const file of unsavedFiles()) saveFile(file)
-    noteClick(line)
+    if (millis > 0) sendCommand({ type: 'wait', millis })
     suggestCommand(command, { shouldRun })
-    if (!shouldRun) showEnterHint(button)
-  })
+  }
+  const title = pageStrings()[isEssay || shouldRun ? 'runStep' : 'typeCommand']
+  // The session of a link from the first release runs in the exercise's cluster, which the essay's steps do not describe.
+  const button = newButton('command-button', '▸', title, () =>
+    isEssay && getState().preset?.startsWith('lesson:') ? void runInPlace(button, step, command) : typeCommand(),
+  )
   button.ariaLabel = `${button.title}: ${command}`
-  markFlagsAndExitCode(line.querySelector('.code')!)
+  const code = line.querySelector<HTMLElement>('.code')!
+  markFlagsAndExitCode(code)
+  if (millis > 0) code.append(laterLabel(millis))
   line.classList.add('command')
   line.prepend(button)
+  if (isEssay) addOutputPlace(line, step)
 }
 
 const UNITS = [
@@ -138,19 +173,19 @@ function formatDuration(millis: number): string {
   return format.format(millis / length).replace(/(\d)(?=\p{sc=Han})/u, '$1 ')
 }
 
-function addWaitButton(line: HTMLElement): void {
+function laterLabel(millis: number): HTMLElement {
+  const label = newSpan('later', '')
+  label.dataset.label = pageStrings().later.replace('{time}', formatDuration(millis))
+  return label
+}
+
+/** Returns the length of the pause. */
+function hidePause(line: HTMLElement): number {
   const millis = parseDuration(textOf(line).slice(1))
-  if (typeof millis === 'string') return
+  if (typeof millis === 'string') return 0
   registerStep(line, { type: 'pause', millis })
-  const { wait, waitHint } = pageStrings()
-  const [label, hint] = [wait, waitHint].map((text) => text.replace('{time}', formatDuration(millis)))
-  const button = newButton('wait-button', '»', hint!, () => sendCommand({ type: 'wait', millis }))
-  button.ariaLabel = hint!
   line.classList.add('pause')
-  const text = line.querySelector('.code')!
-  text.textContent = label!
-  text.addEventListener('click', () => button.click())
-  line.prepend(button)
+  return millis
 }
 
 /** Output with aligned columns is hard to read when wrapped, so its font first shrinks a little. */
@@ -161,34 +196,23 @@ function markTables(block: HTMLElement): void {
   block.style.setProperty('--columns', String(Math.max(1, ...rows.map((row) => textOf(row).length))))
 }
 
-/** The button runs the steps that have been registered so far. */
-function catchUpButton(): HTMLButtonElement {
-  const to = PAGE_STEPS.length
-  return newButton('catch-up', pageStrings().catchUp, pageStrings().catchUpHint, () => catchUp(to))
-}
-
-/** The reader's own experiments follow the essay's last commands, and need all of them. */
-function addLastCatchUpButton(block: Element): void {
-  if (block.matches('.sl-markdown-content > :not(:has(~ .expressive-code [data-language="console"]))'))
-    block.append(catchUpButton())
-}
-
-export function addTypeButtons(): void {
+export function addCodeBlockButtons(): void {
   if (!document.querySelector('.stage')) return
   const isEssay = document.querySelector('.lesson-page[data-page]') !== null
   const files: LessonFile[] = []
+  let millis = 0
   for (const frame of document.querySelectorAll<HTMLElement>('.prose .expressive-code .frame')) {
     if (frame.classList.contains('has-title')) {
       files.push(fileOf(frame))
       addSaveButton(frame, files.at(-1)!)
     } else if (frame.querySelector('pre[data-language="console"]')) {
-      if (isEssay && PAGE_STEPS.length > files.length) frame.before(catchUpButton())
       for (const line of frame.querySelectorAll<HTMLElement>('.ec-line')) {
-        if (textOf(line).startsWith('$ ')) addTypeButton(line, files, files.length)
-        else if (/^\+\d/.test(textOf(line))) addWaitButton(line)
+        if (/^\+\d/.test(textOf(line))) millis += hidePause(line)
+        if (!textOf(line).startsWith('$ ')) continue
+        addCommandButton(line, { isEssay, files, millis })
+        millis = 0
       }
       markTables(frame)
-      if (isEssay) addLastCatchUpButton(frame.parentElement!)
     }
   }
 }

@@ -1,0 +1,126 @@
+/** The button of a command brings the cluster to its step, and its output takes the place of the printed one. */
+import { expect, test } from 'vitest'
+import '#engine/parts/index.ts'
+import { fileIn, pathOf } from '../../session/worker/home.ts'
+import { applyAction, enter } from '../../session/worker/session.ts'
+import { APPEND, after, PHASE, pressButton, RUN, steps, wait } from './fixtures.ts'
+import { inputsOf } from './worker/inputs.ts'
+import { progressOf } from './worker/progress.ts'
+
+const readerOf = (session) => ({ session, attention: {} })
+
+function press(reader, step, essay = steps) {
+  const next = pressButton(reader, step, essay)
+  return { ...next, session: wait(next.session) }
+}
+
+const pressAll = (session, ...pressed) => pressed.reduce((reader, step) => press(reader, step), readerOf(session))
+const typed = ({ session }) => inputsOf(session.history).flatMap((input) => input.typed ?? [])
+const outputsOf = ({ session: { history }, attention }, essay = steps) =>
+  progressOf(inputsOf(history), history.world.now, { steps: essay, attention }).outputs
+const essayOf = (...commands) => commands.map((command) => ({ type: 'command', command, output: '' }))
+
+test('a button runs the steps that were left out, with their pauses and files', () => {
+  const reader = pressAll(after(), 4)
+  expect(typed(reader)).toEqual([RUN, PHASE, APPEND])
+  expect(fileIn(reader.session.history.world, 'notes.txt')).toBe('tea\nmore\n')
+  expect(outputsOf(reader)).toMatchObject({
+    0: { text: 'pod/web created\n', isPressed: false },
+    2: { text: 'Running', isPressed: false },
+    4: { text: '', isPressed: true, slip: undefined },
+    5: undefined,
+  })
+})
+
+test.each([
+  [5000, 20_000],
+  [60_000, 60_100],
+])('after %i ms of reading, a button lets only the rest of the pause pass', (reading, expected) => {
+  const [run, phase] = inputsOf(pressAll(after(RUN, reading), 2).session.history)
+  expect(Math.round((phase.at - run.at) / 100) * 100).toBe(expected)
+})
+
+test('a button waits for an earlier step that is still running, and a second press does nothing', () => {
+  const essay = essayOf('sleep 30; N=1', 'echo $N')
+  const sleeping = press(readerOf(after()), 0, essay)
+  expect(outputsOf(sleeping, essay)[0].isRunning).toBe(true)
+  expect(press(sleeping, 0, essay).preparation).toEqual({ type: 'already-running' })
+  expect(outputsOf(press(sleeping, 1, essay), essay)[1].text).toBe('1\n')
+})
+
+test.each([
+  [['kubectl get nodes -w'], { by: 'program', command: 'kubectl get nodes -w', press: 'interrupt' }],
+  [['ssh node-1', 1000], { by: 'shell', command: 'ssh node-1', press: 'endOfInput' }],
+  [['ssh node-1', 1000, 'ls', 1000], { by: 'shell', command: 'ssh node-1', press: 'endOfInput' }],
+  [['ssh node-1', 1000, 'sleep 99', 1000], { by: 'program', command: 'sleep 99', press: 'interrupt' }],
+  [['echo "tea'], { by: 'quote', press: 'interrupt' }],
+])("a button does not end the reader's own %j", (lines, blocked) =>
+  expect(pressAll(after(...lines), 0).preparation).toMatchObject({ type: 'blocked', blocked }),
+)
+
+test('a step that never ends does not swallow the ones after it', () => {
+  const essay = essayOf('kubectl get nodes -w', 'N=1', 'echo $N')
+  const lines = pressButton(readerOf(after()), 2, essay).session.history.actions.map(({ fact }) => fact.line)
+  expect(lines).not.toContain('N=1')
+})
+
+test('a step that has changed the cluster gives the same result when it is pressed again', () => {
+  const reader = pressAll(after(), 4, 4)
+  expect(reader.preparation).toEqual({ type: 'start-again' })
+  expect(fileIn(reader.session.history.world, 'notes.txt')).toBe('tea\nmore\n')
+})
+
+test('a step that only looks runs again in the same cluster, until a later step has changed it', () => {
+  expect(typed(pressAll(after(), 2, 2))).toEqual([RUN, PHASE, PHASE])
+  expect(typed(pressAll(after(), 4, 2))).toEqual([RUN, PHASE])
+})
+
+test('the cluster starts again if a typed step has jumped over another', () =>
+  expect(typed(pressAll(after(APPEND), 5))).toEqual([RUN, PHASE, APPEND, 'ssh node-1 hostname']))
+
+const save = { type: 'file/saved', terminal: 'main', path: pathOf('mine.txt'), text: 'mine' }
+const drop = { type: 'files/imported', terminal: 'main', files: [{ path: 'mine.txt', text: 'mine' }] }
+
+test.each([
+  ['a command', (session) => wait(enter(session, ['kubectl create namespace mine']))],
+  ['a variable', (session) => wait(enter(session, ['MINE=1']))],
+  ['a saved file', (session) => applyAction(session, save)],
+  ['a dropped file', (session) => applyAction(session, drop)],
+  ['a watch in the second terminal', (session) => wait(enter(session, ['kubectl get pods -w'], 'second'))],
+])("the cluster never starts again if it holds %s of the reader's own", (_name, work) => {
+  const reader = pressAll(after(), 0)
+  expect(press({ ...reader, session: work(reader.session) }, 0).preparation.type).toBe('go-on')
+})
+
+test("an output that the reader's change has altered names that change", () => {
+  const change = 'kubectl delete pod web --force'
+  const { text, slip } = outputsOf(pressAll(after(RUN, 20_000, change), 2))[2]
+  expect(text).toContain('NotFound')
+  expect(slip).toMatchObject({ type: 'differs', step: 2, cause: { text: change } })
+})
+
+test("the reader's change is named rather than the earlier step that it has made fail", () => {
+  const essay = [steps[0], steps[1], ...essayOf('kubectl exec web -- touch /tea'), steps[2]]
+  const change = 'kubectl delete pod web --force'
+  const { slip } = outputsOf(press(readerOf(after(RUN, 20_000, change)), 3, essay), essay)[3]
+  expect(slip).toMatchObject({ type: 'differs', cause: { text: change } })
+})
+
+test('a difference is pointed out even where the reader is experimenting with a finished step', () => {
+  const reader = pressAll(after(RUN, 20_000, PHASE, 'kubectl delete pod web --force'), 2)
+  expect(outputsOf(reader)[2].slip).toMatchObject({ type: 'differs', cause: { type: 'command' } })
+})
+
+test('a typed command replaces the printed output only if it agrees with it', () => {
+  expect(outputsOf(readerOf(after(RUN, PHASE)))).toMatchObject({ 0: { text: 'pod/web created\n' }, 2: undefined })
+})
+
+test('control sequences are left out of the live output', () => {
+  const essay = essayOf(String.raw`printf '\033[31mtea\033[0m\r\n'`)
+  expect(outputsOf(press(readerOf(after()), 0, essay), essay)[0].text).toBe('tea\n')
+})
+
+test('a request for help is a step that shows its output', () => {
+  const essay = essayOf('why')
+  expect(outputsOf(press(readerOf(after()), 0, essay), essay)[0].text).not.toBe('')
+})
