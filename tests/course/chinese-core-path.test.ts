@@ -117,6 +117,10 @@ const stating = (fact: string): string =>
 
 test.each([
   ['no hook', 'true', 'deploy checks --find-fixes'],
+  ['no hook, in full', 'true', '. --verbose'],
+  ['no probe, in full', edit('/readinessProbe/d'), 'checks --verbose'],
+  ['an unknown image, in full', edit('s|nginx:1.27|registry.example/my-app:1.0|'), 'deploy --verbose'],
+  ['a misspelt label in its Check', `${WITH_HOOK}; sed -i 's/app=my-app/app=myapp/' checks/release.yaml`, 'checks'],
   ['one replica', edit('s/replicas: 2/replicas: 1/'), '.'],
   ['a slow start', stating('startup: 90s'), '.'],
   ['another port', stating('listens: [8080]'), '.'],

@@ -36,6 +36,7 @@ const MOMENTS: Patterns = {
   'A request to {} fails.': '发往{}的请求失败。',
   'Requests reach a Pod of {} that is not listening.': '请求到达了{}中一个没有在监听的 Pod。',
   'Only {n} Pod(s) with `{}` {} ready, but {n} must be.': '带有 `{2}` 的 Pod 只有{1}个就绪，但必须有{4}个。',
+  'No {} with {} is ready, but {n} must be.': '带有{2}的{1}一个都没有就绪，但必须有{3}个。',
   '{n} {}s are present ({*}), but at most {n} may be.': '存在{}个{}（{}），但最多只能有{}个。',
   '{*} is shutting down.': '{}正在关闭。',
   '{*} are shutting down.': '{}正在关闭。',
@@ -52,6 +53,7 @@ const CAUSES: Patterns = {
     '{2}的容器{1}没有 `readinessProbe`，因此在启动所需的{3}里，它的 Pod 就已经被视为就绪并收到流量。',
   'The `Recreate` strategy of {} stops all Pods before it starts new ones, so every rollout causes downtime.':
     '{}的 `Recreate` 策略会先停止所有 Pod，再启动新的，因此每次更新都会中断服务。',
+  'the selector {} never matched any of {}.': '选择算符{}从未匹配{}中的任何对象。',
   '{} asks for {n} replica(s).': '{}只要求{}个副本。',
   '{*}, whichever ordinary program you run': '{}，无论你运行的是哪种普通程序',
   'Or, if {*}, write `{}`.': '或者，如果{}，请写上 `{}`。',

@@ -2,7 +2,7 @@
 import { FINDINGS } from './check-findings.ts'
 import { REPORT } from './check-report.ts'
 import { STORY } from './check-story.ts'
-import { type Patterns, phrasebook, type Translate } from './phrasebook.ts'
+import { type Patterns, phrasebook } from './phrasebook.ts'
 
 /** A caveat follows the advice in a finding, and has a line of its own in the output of --find-fixes. */
 const CAVEATS: Patterns = {
@@ -315,8 +315,16 @@ const REMEDIES: Patterns = {
     '让容器{}的 livenessProbe 改用 tcpSocket，只连接端口{}',
 }
 
-export const translateCheck: Translate = phrasebook(
+const translateLine = phrasebook(
   { ...SENTENCES, ...REPORT.sentences, ...FINDINGS.sentences, ...STORY.sentences },
   { ...PHRASES, ...REPORT.phrases, ...FINDINGS.phrases, ...STORY.phrases },
   { ...REMEDIES, ...REPORT.items },
 )
+
+/** A link that replays a run is longer than any text that a phrasebook reads. */
+const FINAL_LINK = /https?:\/\/\S+#\S+$/
+
+export function translateCheck(text: string): string {
+  const link = FINAL_LINK.exec(text)?.[0] ?? ''
+  return translateLine(text.slice(0, text.length - link.length)) + link
+}
