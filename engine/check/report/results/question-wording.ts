@@ -1,4 +1,4 @@
-/** Words the questions of a report, for the command and the terminal of the course. Each format escapes the text itself. */
+/** Words the questions of a report. Each format escapes the text itself. */
 
 import { counted } from '../../../std/plural.ts'
 import { type Finding, placeText } from '../../model/finding.ts'

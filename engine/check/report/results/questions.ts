@@ -144,10 +144,6 @@ function byUsefulness(questions: readonly OpenQuestion[]): readonly OpenQuestion
     .map(({ question }) => question)
 }
 
-/** The questions of the findings alone, for a caller that has no report. */
-export const questionsAbout = (findings: readonly Finding[]): readonly OpenQuestion[] =>
-  byUsefulness(merged(findings.flatMap(askingsOf)))
-
 /** One command may both answer a doubt and check what was left out, as that of Helmfile does. It is then asked for once. */
 const remedyWith = ({ command }: Question): string | undefined => command && `run ${command}`
 
