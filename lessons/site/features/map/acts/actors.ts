@@ -54,14 +54,19 @@ export function stepActors(language: Language, { steps, isActing, now }: MapActi
   })
 }
 
-/** The command has written to the API server, and nobody has acted on that or waits to do so. */
+/** The command has written to the API server, and no component has acted on that or waits to do so. After a deletion, more may follow unseen. */
 export function isOnlyStored({ steps, isActing, hasReaction, waits, now }: MapActivity): boolean {
   const last = steps.at(-1)?.acts.at(-1)
-  return last !== undefined && !isActing && !hasReaction && waits.length === 0 && now - last.at >= REACTION_TIME
+  if (!last || last.action.type === 'delete') return false
+  return !isActing && !hasReaction && waits.length === 0 && now - last.at >= REACTION_TIME
 }
 
 /** For a learner who is to find a fault. A wait would name the fault, so only the steps after their own input are left. */
-export const withoutClues = (activity: MapActivity): MapActivity => ({ ...activity, waits: [] })
+export const withoutClues = (activity: MapActivity): MapActivity => ({
+  ...activity,
+  hasReaction: activity.hasReaction || activity.waits.length > 0,
+  waits: [],
+})
 
 /** A wait that is over in a moment is not worth a countdown. */
 const MIN_WAIT = 500

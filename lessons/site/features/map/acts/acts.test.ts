@@ -259,7 +259,7 @@ test('a controller whose Pod was refused counts down to the attempt that then su
   const refused = afterLine(SCALE, 12_000, afterLine('kubectl create quota small --hard=pods=2'))
   const activity = presentOf(refused)
   expect(said(waitingActors('en', activity))).toEqual([
-    expect.stringMatching(/^ReplicaSet controller: its Pod was refused, tries again in \d+ s$/),
+    expect.stringMatching(/^ReplicaSet controller: could not create a Pod, retries in \d+ s$/),
   ])
   const { steps, waits } = presentOf(afterLine('kubectl delete quota small', 30_000, refused))
   const creation = steps.flatMap(({ acts }) => acts).find(({ action }) => action.type === 'create')
@@ -272,6 +272,7 @@ test.each([
   ['kubectl create rolebinding read --clusterrole=view --user=ann', true],
   ['kubectl create quota small --hard=pods=2', true],
   ['kubectl -n kube-system scale deployment coredns --replicas=3', false],
+  ['kubectl create namespace tea; kubectl delete namespace tea --wait=false', false],
   [SCALE, false],
 ])('%s is only stored: %s', (line, expected) => {
   const session = afterLine(line)
@@ -284,4 +285,9 @@ test("the probes of the cluster's own Pods are no reaction to a command", () => 
   const session = afterLine('kubectl create serviceaccount reader', 90_000, fresh)
   expect(session.transitions.flatMap(actsOf).map(({ action }) => action.type)).toContain('probe-pass')
   expect(isOnlyStored(presentOf(session))).toBe(true)
+})
+
+test('a change is not called only stored where the wait for its effect is hidden', () => {
+  const session = afterLine(`kubectl create cronjob tick --image=busybox --schedule='0 3 * * *' -- true`)
+  expect(isOnlyStored(withoutClues(presentOf(session)))).toBe(false)
 })
