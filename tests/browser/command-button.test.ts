@@ -29,6 +29,11 @@ const commandLine = (page: Page, text: string) => page.locator('.ec-line.command
 const outputBelow = (line: Locator) => line.locator('xpath=following-sibling::div[@class="step-output"][1]')
 const terminalRows = (page: Page) => page.locator('.screen.active .xterm-rows > div').count()
 
+async function clockSeconds(page: Page): Promise<number> {
+  const [minutes, rest] = (await page.locator('.stage-actions .clock').textContent())!.split(':').map(Number)
+  return minutes! * 60 + rest!
+}
+
 test.each([
   { pointer: 'mouse', width: 1280 },
   { pointer: 'touch', width: 390 },
@@ -90,14 +95,31 @@ test('the terminal is a prompt until a letter is typed, shares its history, and 
   await waitForOutput(page, /^tea\n~\$ kubectl run web/m)
   await page.keyboard.press('Control+u')
   await runCommand(page, 'seq 100')
-  await page.getByText('The output goes on below').waitFor()
+  await page.getByText('More output below').waitFor()
   await page.locator('.screen.active .xterm-rows > div:first-child', { hasText: 'seq 100' }).waitFor()
   await page.keyboard.type('l')
-  await page.getByText('The output goes on below').waitFor({ state: 'detached' })
+  await page.getByText('More output below').waitFor({ state: 'detached' })
   await page.locator('.prose h1').click()
   await expect.poll(() => terminalRows(page)).toBe(1)
   await page.getByRole('button', { name: 'Start the exercise' }).click()
   await expect.poll(() => terminalRows(page)).toBeGreaterThanOrEqual(18)
+  expect(complaints).toEqual([])
+})
+
+test('the last button of a block lets its final pause pass, and Ctrl-C works while the text has the focus', async () => {
+  const { page, complaints } = await site.open('/pods/your-first-pod/')
+  await waitForPrompt(page)
+  await startCommand(page, 'sleep 3600')
+  await page.getByText('Ctrl-C ends the command').waitFor()
+  await page.locator('.prose h1').click()
+  await page.keyboard.press('Control+c')
+  await waitForPrompt(page)
+  const line = commandLine(page, 'kubectl apply -f shop/db.yaml')
+  expect(await line.locator('.later').getAttribute('data-label')).toBe('then waits 20 seconds')
+  await chooseInMenu(page, 'Pause')
+  await line.getByRole('button').click()
+  // The pauses before it take 16 seconds.
+  await expect.poll(() => clockSeconds(page)).toBeGreaterThanOrEqual(36)
   expect(complaints).toEqual([])
 })
 
@@ -124,16 +146,12 @@ test('the button after a pause lets that time pass, even in a paused cluster', a
   await waitForPrompt(page)
   await chooseInMenu(page, 'Pause')
   await runCommand(page, 'echo paused')
-  const seconds = async () => {
-    const [minutes, rest] = (await page.locator('.stage-actions .clock').textContent())!.split(':').map(Number)
-    return minutes! * 60 + rest!
-  }
-  const before = await seconds()
+  const before = await clockSeconds(page)
   const line = page.locator('.ec-line.command:has(.later)').first()
   const duration = Number(/\d+(?= seconds later)/.exec((await line.locator('.later').getAttribute('data-label'))!)![0])
   expect(await page.locator('.ec-line.pause:visible').count()).toBe(0)
   await line.getByRole('button').click()
-  await expect.poll(seconds).toBeGreaterThanOrEqual(before + duration)
+  await expect.poll(() => clockSeconds(page)).toBeGreaterThanOrEqual(before + duration)
 })
 
 test('a file block is saved into the lesson cluster even during the exercise, opens in Files, and is applied by one click', async () => {

@@ -15,7 +15,7 @@ const focusPane = (pane: Pane, selector: string) => (): void => {
   if (getState().opening) void whenOpened().then(() => requestAnimationFrame(focus))
 }
 
-export const focusTerminal: () => void = focusPane('terminal', '.screen.active textarea')
+const focusTerminal = focusPane('terminal', '.screen.active textarea')
 
 /** A promise covers the cluster, which must not change unseen. */
 const unlessCovered = (action: () => void) => (): void => void (getState().isPromiseShown || action())
@@ -32,8 +32,29 @@ const ALT_KEYS: Readonly<Record<string, () => void>> = {
 const STRICT_ALT_KEYS: readonly string[] = ['Digit1', 'Digit3', 'Digit4']
 const DUMP_ALT_KEYS: readonly string[] = ['Digit1', 'Digit2', 'Digit3']
 
-export const isTyping = (target: EventTarget | null): boolean =>
+const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
+
+export const isIn = (selector: string, target: EventTarget | null): boolean =>
+  target instanceof Element && target.closest(selector) !== null
+
+/** Whether the element has a use of its own for letters. */
+const takesLetters = (target: EventTarget | null): boolean =>
+  (isTyping(target) && !isIn('[type=range], [type=radio], [type=checkbox]', target)) ||
+  isIn('dialog, [popover], [role=menu]', target)
+
+/**
+ * Lets the reader of a lesson use the terminal while the focus is elsewhere. A letter moves the focus before the browser inserts it, so
+ * it reaches the prompt. Ctrl-C ends a command that a button has started, unless there is text to copy.
+ */
+export function sendKeyToTerminal({ key, target, ctrlKey, metaKey, altKey, defaultPrevented }: KeyboardEvent): void {
+  const { isPromiseShown, frame } = getState()
+  if (defaultPrevented || metaKey || altKey || isPromiseShown || takesLetters(target)) return
+  const isRunning = frame?.busy || frame?.catchUp === 'running'
+  if (!ctrlKey && /^[a-z]$/.test(key)) focusTerminal()
+  else if (ctrlKey && key === 'c' && isRunning && !frame.editing && getSelection()?.isCollapsed !== false)
+    sendCommand({ type: 'press', press: 'interrupt', terminal: 'main' })
+}
 
 export function useShortcuts(help: () => void, strict: boolean): void {
   useEffect(() => {

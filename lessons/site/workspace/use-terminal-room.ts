@@ -7,19 +7,10 @@ import { useCluster } from '../session/clusters.ts'
 import type { PageKind } from '../session/page-kind.ts'
 import { getState } from '../session/state.ts'
 import { onCommandSuggested, onSecondTerminalWanted } from '../session/terminals.ts'
-import { focusTerminal, isTyping } from './focus.ts'
+import { isIn, sendKeyToTerminal } from './focus.ts'
 
 /** Both are CSS classes of the stage. Other pages give the terminal a fixed share. */
 export type TerminalRoom = 'prompt-only' | 'terminal-open' | undefined
-
-const isIn = (selector: string, target: EventTarget | null): boolean =>
-  target instanceof Element && target.closest(selector) !== null
-
-/** The focus moves before the browser inserts the letter, so the letter reaches the prompt. */
-function typeAnywhere({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): void {
-  const isLetter = /^[a-z]$/.test(key) && !ctrlKey && !metaKey && !altKey
-  if (isLetter && !isTyping(target) && !isIn('dialog, [popover]', target) && !getState().isPromiseShown) focusTerminal()
-}
 
 export function useTerminalRoom(kind: PageKind, isPhone: boolean): TerminalRoom {
   const [isOpen, setOpen] = useState(false)
@@ -37,8 +28,11 @@ export function useTerminalRoom(kind: PageKind, isPhone: boolean): TerminalRoom 
     }
     addEventListener('focusin', followReader, { signal })
     addEventListener('click', followReader, { signal })
-    addEventListener('keydown', typeAnywhere, { signal })
-    const subscriptions = [onCommandSuggested(() => setOpen(true)), onSecondTerminalWanted(() => setOpen(true))]
+    addEventListener('keydown', sendKeyToTerminal, { signal })
+    const subscriptions = [
+      onCommandSuggested((command) => command !== '' && setOpen(true)),
+      onSecondTerminalWanted(() => setOpen(true)),
+    ]
     return () => {
       listening.abort()
       for (const stop of subscriptions) stop()

@@ -1,5 +1,5 @@
 /**
- * Words a slip, and offers the ways back to the essay:
+ * Describes a slip in a sentence, and offers the ways back to the essay:
  * - After a skipped step, it names the step, and offers to catch up and run the command again.
  * - After a pause that was cut short, it offers to skip the rest of the time and run the command again.
  * - After a mistyped step, it shows the words that differ and offers the essay's command. If the typo has changed

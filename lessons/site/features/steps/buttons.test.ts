@@ -124,3 +124,30 @@ test('a request for help is a step that shows its output', () => {
   const essay = essayOf('why')
   expect(outputsOf(press(readerOf(after()), 0, essay), essay)[0].text).not.toBe('')
 })
+
+test("the reader's version of a file is kept before the lesson's replaces it", () => {
+  const reader = pressAll(after('echo mine > notes.txt'), 4)
+  const texts = ['notes.txt', 'my-versions/1/notes.txt'].map((name) => fileIn(reader.session.history.world, name))
+  expect(texts).toEqual(['tea\nmore\n', 'mine\n'])
+  expect(reader.preparation.keptFiles).toEqual(['my-versions/1/notes.txt'])
+})
+
+test("a file that a later step has written does not count as the reader's work after going back", () => {
+  const essay = essayOf('mkdir tea', 'echo later > later.txt')
+  const reader = [1, 0, 0].reduce((now, step) => press(now, step, essay), readerOf(after()))
+  expect(reader.preparation).toEqual({ type: 'start-again' })
+  expect(fileIn(reader.session.history.world, 'my-versions/1/later.txt')).toBeUndefined()
+})
+
+test("the note below a repeated step promises no take-back that would lose the reader's work", () =>
+  expect(outputsOf(pressAll(after('MINE=1'), 4, 4))[4].slip).toMatchObject({ type: 'repeated', undoneBefore: [] }))
+
+test('lines that wait behind a running step still run after a button', () => {
+  const essay = essayOf('sleep 30', 'true')
+  const sleeping = press(readerOf(after()), 0, essay)
+  const pasted = { ...sleeping, session: enter(sleeping.session, ['echo one', 'echo two']) }
+  expect(typed(press(pasted, 1, essay))).toEqual(['sleep 30', 'echo one', 'echo two', 'true'])
+})
+
+test('a step that the reader has jumped over is named, rather than the later step that has run', () =>
+  expect(outputsOf(pressAll(after('MINE=1', APPEND), 2))[2].slip).toMatchObject({ type: 'skipped', missing: 0 }))

@@ -1,6 +1,6 @@
 /**
  * Makes the code blocks of a page interactive. A block with a title gets a button that saves it as a file, and a `+5s` line becomes
- * the label "5 seconds later" of the next command.
+ * a label of the next command in its block, or else of the last one.
  *
  * In an essay, the button of a command runs it in its place (`run-step.ts`). On other pages, the commands are examples that the reader
  * may have to change, so the button only puts one at the prompt. A phone has no Enter key at hand, and runs it at once.
@@ -20,15 +20,18 @@ import { isTableRow } from '../../session/table-row.ts'
 import { suggestCommand } from '../../session/terminals.ts'
 import { STRINGS, type Strings } from '../../ui/strings.ts'
 import { OUTPUT_ELEMENTS, registerStep } from './page-steps.ts'
+import type { Press } from './run-step.ts'
 
 const pageStrings = (): Strings => STRINGS[pageLanguage()]
 
 const textOf = (line: Element): string => (line.querySelector('.code')?.textContent ?? '').replace(/\n$/, '')
 
+const isContinuation = (line: Element): boolean => /^>( |$)/.test(textOf(line))
+
 /** The command, including its continuation lines. */
 function commandAt(line: Element): string {
   const lines = [textOf(line).slice(2)]
-  for (let next = line.nextElementSibling; next && /^>( |$)/.test(textOf(next)); next = next.nextElementSibling)
+  for (let next = line.nextElementSibling; next && isContinuation(next); next = next.nextElementSibling)
     lines.push(textOf(next).slice(2))
   return lines.join('\n')
 }
@@ -96,7 +99,7 @@ function markFlagsAndExitCode(code: Element): void {
 /** Puts the printed output and the place of the live one into the same cell, so that one replaces the other without moving the page. */
 function addOutputPlace(line: Element, step: number): void {
   let last = line
-  while (last.nextElementSibling && /^>( |$)/.test(textOf(last.nextElementSibling))) last = last.nextElementSibling
+  while (last.nextElementSibling && isContinuation(last.nextElementSibling)) last = last.nextElementSibling
   const printed = newDiv('printed-output')
   while (last.nextElementSibling && !/^(\$ |#)/.test(textOf(last.nextElementSibling)))
     printed.append(last.nextElementSibling)
@@ -114,13 +117,13 @@ function revealPrediction(line: Element): void {
   if (isLast && answer?.matches('details.prediction')) answer.setAttribute('open', '')
 }
 
-async function runInPlace(button: HTMLElement, step: number, command: string): Promise<void> {
+async function runInPlace(button: HTMLElement, press: Press): Promise<void> {
+  if (button.ariaBusy) return
   button.ariaBusy = 'true'
-  const code = await import('./run-step.ts').catch(() => undefined)
-  if (code) await code.runStep(step, command).catch(reportBug)
-  else notify(pageStrings().paneNotLoaded)
+  const code = await import('./run-step.ts').catch(() => notify(pageStrings().paneNotLoaded))
+  const hasRun = await code?.runStep(press).catch(reportBug)
   button.ariaBusy = null
-  revealPrediction(button.parentElement!)
+  if (hasRun) revealPrediction(button.parentElement!)
 }
 
 interface CommandContext {
@@ -129,9 +132,11 @@ interface CommandContext {
   readonly files: readonly LessonFile[]
   /** The pause before the command. */
   readonly millis: number
+  /** The pause with which the block ends, if this is its last command. */
+  readonly millisAfter: number
 }
 
-function addCommandButton(line: HTMLElement, { isEssay, files, millis }: CommandContext): void {
+function addCommandButton(line: HTMLElement, { isEssay, files, millis, millisAfter }: CommandContext): void {
   const command = commandAt(line).replace(EXIT_COMMENT, '')
   const earlier = files.length
   const unsavedFiles = () => filesToSave(command, files, earlier, savedVersions)
@@ -148,12 +153,15 @@ function addCommandButton(line: HTMLElement, { isEssay, files, millis }: Command
   const title = pageStrings()[isEssay || shouldRun ? 'runStep' : 'typeCommand']
   // The session of a link from the first release runs in the exercise's cluster, which the essay's steps do not describe.
   const button = newButton('command-button', '▸', title, () =>
-    isEssay && getState().preset?.startsWith('lesson:') ? void runInPlace(button, step, command) : typeCommand(),
+    isEssay && getState().preset?.startsWith('lesson:')
+      ? void runInPlace(button, { step, command, millisAfter })
+      : typeCommand(),
   )
   button.ariaLabel = `${button.title}: ${command}`
   const code = line.querySelector<HTMLElement>('.code')!
   markFlagsAndExitCode(code)
-  if (millis > 0) code.append(laterLabel(millis))
+  if (millis > 0) code.append(pauseLabel(pageStrings().later, millis))
+  if (millisAfter > 0 && isEssay) code.append(pauseLabel(pageStrings().thenWaits, millisAfter))
   line.classList.add('command')
   line.prepend(button)
   if (isEssay) addOutputPlace(line, step)
@@ -173,19 +181,34 @@ function formatDuration(millis: number): string {
   return format.format(millis / length).replace(/(\d)(?=\p{sc=Han})/u, '$1 ')
 }
 
-function laterLabel(millis: number): HTMLElement {
+function pauseLabel(text: string, millis: number): HTMLElement {
   const label = newSpan('later', '')
-  label.dataset.label = pageStrings().later.replace('{time}', formatDuration(millis))
+  label.dataset.label = text.replace('{time}', formatDuration(millis))
   return label
 }
 
-/** Returns the length of the pause. */
-function hidePause(line: HTMLElement): number {
-  const millis = parseDuration(textOf(line).slice(1))
-  if (typeof millis === 'string') return 0
-  registerStep(line, { type: 'pause', millis })
-  line.classList.add('pause')
-  return millis
+/** The length of the pause on a line such as `+5s`, or 0 for any other line. */
+function pauseOn(line: Element): number {
+  const millis = /^\+\d/.test(textOf(line)) ? parseDuration(textOf(line).slice(1)) : 0
+  return typeof millis === 'string' ? 0 : millis
+}
+
+function addCommandButtons(block: HTMLElement, page: Pick<CommandContext, 'isEssay' | 'files'>): void {
+  const lines = [...block.querySelectorAll<HTMLElement>('.ec-line')]
+  const isCommand = (line: Element): boolean => textOf(line).startsWith('$ ')
+  const last = lines.findLastIndex(isCommand)
+  const finalPause = lines.slice(last + 1).reduce((sum, line) => sum + pauseOn(line), 0)
+  let millis = 0
+  for (const [index, line] of lines.entries()) {
+    if (isCommand(line)) {
+      addCommandButton(line, { ...page, millis, millisAfter: index === last ? finalPause : 0 })
+      millis = 0
+    } else if (pauseOn(line) > 0) {
+      millis += pauseOn(line)
+      registerStep(line, { type: 'pause', millis: pauseOn(line) })
+      line.classList.add('pause')
+    }
+  }
 }
 
 /** Output with aligned columns is hard to read when wrapped, so its font first shrinks a little. */
@@ -200,18 +223,12 @@ export function addCodeBlockButtons(): void {
   if (!document.querySelector('.stage')) return
   const isEssay = document.querySelector('.lesson-page[data-page]') !== null
   const files: LessonFile[] = []
-  let millis = 0
   for (const frame of document.querySelectorAll<HTMLElement>('.prose .expressive-code .frame')) {
     if (frame.classList.contains('has-title')) {
       files.push(fileOf(frame))
       addSaveButton(frame, files.at(-1)!)
     } else if (frame.querySelector('pre[data-language="console"]')) {
-      for (const line of frame.querySelectorAll<HTMLElement>('.ec-line')) {
-        if (/^\+\d/.test(textOf(line))) millis += hidePause(line)
-        if (!textOf(line).startsWith('$ ')) continue
-        addCommandButton(line, { isEssay, files, millis })
-        millis = 0
-      }
+      addCommandButtons(frame, { isEssay, files })
       markTables(frame)
     }
   }

@@ -1,11 +1,11 @@
 /** The steps of a short lesson, and sessions that follow them or slip. */
-import { beginHistory, type History } from '#engine/cluster/history.ts'
+import { beginHistory } from '#engine/cluster/history.ts'
 import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { advance, advanceUntilIdle, enter, newSession, type Session } from '../../session/worker/session.ts'
-import { actionKey, type CatchUpRequest, type CommandStep, type LessonStep, type ProgressQuery } from './model.ts'
-import { beginCatchUp, continueCatchUp, goOn } from './worker/catch-up.ts'
+import { actionKey, type CommandStep, type LessonStep, type ProgressQuery } from './model.ts'
+import { continueCatchUp } from './worker/catch-up.ts'
 import { inputsOf } from './worker/inputs.ts'
-import { type Preparation, preparationFor } from './worker/preparation.ts'
+import { beginPreparation, type Preparation, preparationFor } from './worker/preparation.ts'
 import { progressOf } from './worker/progress.ts'
 
 export const RUN = 'kubectl run web --image=nginx'
@@ -40,16 +40,11 @@ export interface Reader {
   readonly preparation?: Preparation
 }
 
-function prepared(session: Session, preparation: Preparation, start: History, request: CatchUpRequest): Session {
-  if (preparation.type === 'start-again') return beginCatchUp(session, start, request)
-  return preparation.type === 'go-on' ? goOn(session, preparation.steps, preparation.awaitsCommand) : session
-}
-
 /** Does what the page and its worker do when the button of a step is pressed. The command is entered, but has had no time to run. */
 export function pressButton(reader: Reader, step: number, essay: readonly LessonStep[] = steps, start = START): Reader {
   const preparation = preparationFor(reader.session.history, { steps: essay, attention: reader.attention }, step)
   if (preparation.type === 'blocked' || preparation.type === 'already-running') return { ...reader, preparation }
-  let session = prepared(reader.session, preparation, start, { steps: essay, to: step })
+  let session = beginPreparation(reader.session, preparation, { steps: essay, to: step }, () => start)
   while (session.catchUp) session = continueCatchUp(session, () => false)
   session = advanceUntilIdle(session, () => false)
   const key = actionKey(session.history.actions.length, session.history.world.now)

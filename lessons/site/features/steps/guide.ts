@@ -1,4 +1,7 @@
-/** What the essay's blocks, the notice and the "Why?" panel say about the reader's way through the steps. */
+/**
+ * The page's shared state about the reader's progress through the steps of an essay. follow.ts keeps it up to date, and the essay's
+ * blocks, the notice and the "Why?" panel show it. model.ts defines its terms, such as a slip.
+ */
 import { signal } from '@preact/signals-core'
 import { useSignal } from '../../platform/use-signal.ts'
 import type { Blocked, Progress } from './model.ts'
@@ -7,7 +10,7 @@ export interface Guide {
   readonly progress?: Progress | undefined
   /** The `slipAction` whose notice the reader has closed. */
   readonly dismissed?: number | undefined
-  /** The page has taken a repeat back before the last command. */
+  /** The reader had run a step twice, and the page has removed the second run before the last command. */
   readonly hasUndoneRepeat?: boolean
   /** The step whose button was pressed while another command held the terminal. */
   readonly blocked?: (Blocked & { readonly step: number }) | undefined

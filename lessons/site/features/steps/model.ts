@@ -110,6 +110,8 @@ export interface CatchUpRequest {
   readonly to: number
   /** That step runs too. */
   readonly runsStep?: boolean
+  /** The reader has changed nothing, so the files that later steps have written need not be kept. */
+  readonly hasNoOwnWork?: boolean
 }
 
 /** The folder in which catching up keeps the reader's versions of the lesson's files. */

@@ -22,21 +22,29 @@ export function registerStep(element: HTMLElement, step: LessonStep): number {
   return PAGE_STEPS.push(step) - 1
 }
 
+/** Clears the notices, which are about the present cluster. Returns false if the page must not change that cluster now. */
+export function beginChange(): boolean {
+  // The unsaved text of `vi` or `kubectl edit` is not in the session, so Undo could not bring it back.
+  if (getState().frame?.editing !== undefined) {
+    notify(STRINGS[pageLanguage()].closeEditorFirst)
+    return false
+  }
+  dismissNotice()
+  setFileOffer(undefined)
+  return true
+}
+
 /** Starts the cluster again, and brings it to the point just before that step. */
 export function catchUp(to: number, { runsStep = false } = {}): void {
   const { preset, seed } = runningOrigin() ?? {}
-  if (preset === undefined || seed === undefined) return
-  // The unsaved text of `vi` or `kubectl edit` is not in the session, so Undo could not bring it back.
-  if (getState().frame?.editing !== undefined) return notify(STRINGS[pageLanguage()].closeEditorFirst)
-  dismissNotice()
-  setFileOffer(undefined)
+  if (preset === undefined || seed === undefined || !beginChange()) return
   stepsQueries.catchUp({ preset, seed }, { steps: PAGE_STEPS, to, runsStep }).catch(reportBug)
 }
 
 let clicked: number | undefined
 
-export function noteClick(element: HTMLElement): void {
-  clicked = STEP_ELEMENTS.indexOf(element)
+export function noteClick(step: number): void {
+  clicked = step
 }
 
 /** The position of the step whose button was pressed since the last call. */

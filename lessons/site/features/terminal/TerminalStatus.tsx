@@ -8,7 +8,7 @@ import { OffersWhy } from '../../session/why.ts'
 import type { Strings } from '../../ui/strings.ts'
 
 /** Most commands end sooner, and need no advice. */
-const PATIENCE_MILLIS = 2000
+const ADVICE_DELAY_MILLIS = 2000
 
 /** How to end the command that has held the terminal for a while. An editor shows its own keys. */
 function useWayOut(terminal: TerminalName, strings: Strings): string | undefined {
@@ -19,7 +19,7 @@ function useWayOut(terminal: TerminalName, strings: Strings): string | undefined
   })
   const [lasting, setLasting] = useState<typeof holder>()
   useEffect(() => {
-    const timer = setTimeout(() => setLasting(holder), holder ? PATIENCE_MILLIS : 0)
+    const timer = setTimeout(() => setLasting(holder), holder ? ADVICE_DELAY_MILLIS : 0)
     return () => clearTimeout(timer)
   }, [holder])
   if (!holder || lasting !== holder) return undefined

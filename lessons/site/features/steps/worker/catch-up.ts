@@ -21,24 +21,25 @@ import {
 } from '../../../session/worker/session.ts'
 import type { CatchUpRequest, LessonStep } from '../model.ts'
 import { onlyLooks } from './effects.ts'
-import { ownFilesOf } from './own-files.ts'
+import { keptVersionsIn, ownFilesOf } from './own-files.ts'
 import { continueStep, factsOf, type RunningStep, runningCommand, startStep } from './play.ts'
 
 interface StepsToRun extends CatchUp {
   readonly remaining: readonly LessonStep[]
   readonly running?: RunningStep | undefined
-  /** Set if the cluster has started again: its first world, and all steps of the essay. They tell which files are the reader's own. */
-  readonly restart?: { readonly initial: World; readonly steps: readonly LessonStep[] }
+  /** Set if the cluster has started again: its first world, and the request with all steps of the essay. They tell which files are the reader's own. */
+  readonly restart?: { readonly initial: World; readonly request: CatchUpRequest }
 }
 
 /** A search takes long and runs in a cluster of its own, so it is needed only if its output is saved. */
-export const isIdleSearch = (step: LessonStep): boolean =>
+export const isUnneededSearch = (step: LessonStep): boolean =>
   step.type === 'command' && step.command.startsWith('kubefold ') && onlyLooks(step.command)
 
-export function beginCatchUp(session: Session, start: History, { steps, to, runsStep }: CatchUpRequest): Session {
+export function beginCatchUp(session: Session, start: History, request: CatchUpRequest): Session {
+  const { steps, to, runsStep } = request
   const from = historyToKeep(session)
-  const remaining = steps.filter((step, index) => (index < to ? !isIdleSearch(step) : index === to && runsStep))
-  const catchUp = { remaining, from, restart: { initial: start.world, steps }, advance: continueCatchUp }
+  const remaining = steps.filter((step, index) => (index < to ? !isUnneededSearch(step) : index === to && runsStep))
+  const catchUp = { remaining, from, restart: { initial: start.world, request }, advance: continueCatchUp }
   return { ...switchHistory(session, start), undone: [], catchUp }
 }
 
@@ -53,12 +54,13 @@ export function goOn(session: Session, steps: readonly LessonStep[], awaitsComma
   const { history } = session
   const running = awaitsCommand ? runningCommand(history) : undefined
   const catchUp = { remaining: steps, running, from: history, advance: continueCatchUp }
-  return { ...switchHistory(session, history), undone: [], catchUp }
+  return { ...switchHistory(session, history), waiting: session.waiting, undone: [], catchUp }
 }
 
 function finish(session: Session, played: History, { from, restart }: StepsToRun): Session {
   if (!restart) return drainQueuedLines({ ...session, catchUp: undefined })
-  const files = ownFilesOf(from, [restart.initial, played.world], restart.steps)
+  const { steps, hasNoOwnWork } = restart.request
+  const files = hasNoOwnWork ? keptVersionsIn(from.world) : ownFilesOf(from, [restart.initial, played.world], steps)
   // Even without files, the action marks the point from which Undo jumps back.
   const last = { type: 'files/imported', terminal: TERMINAL, files } as const
   const jumps = [...(session.jumps ?? []), { last, from: () => from }]

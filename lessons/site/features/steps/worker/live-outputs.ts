@@ -1,6 +1,7 @@
 /** Chooses the output that the essay shows below each command in place of its printed one. */
 import { chineseOutput } from '../../../session/worker/frames.ts'
 import type { LiveOutput, Slip } from '../model.ts'
+import { missingStep } from './causes.ts'
 import type { Run } from './inputs.ts'
 import { outcomeOf } from './outcome.ts'
 import type { KnownCommand, Walk } from './walk.ts'
@@ -17,9 +18,10 @@ function textOf({ typed, output }: Run, isChinese: boolean): Pick<LiveOutput, 't
  * The text around a command describes the printed output, so every difference is pointed out, even one that is no slip. The button has
  * tried each earlier step, so if one of them has not worked, the reader's own change says more than that step.
  */
-function slipToShow({ deviations }: Walk, run: Run, step: KnownCommand, slip: Slip | undefined): Slip | undefined {
+function slipToShow(walk: Walk, run: Run, step: KnownCommand, slip: Slip | undefined): Slip | undefined {
   if (run.state !== 'ended' || outcomeOf(run, step) === 'same') return slip
-  const cause = deviations.findLast(({ type, action }) => type !== 'order' && action < run.action)
+  if (slip?.type === 'passed') return missingStep(walk, run, step.index) ?? slip
+  const cause = walk.deviations.findLast(({ type, action }) => type !== 'order' && action < run.action)
   const isOutranked = slip?.type === 'skipped' && slip.wasTried && cause !== undefined
   return slip && !isOutranked ? slip : { type: 'differs', step: step.index, cause }
 }

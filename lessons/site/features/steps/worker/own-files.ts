@@ -28,10 +28,11 @@ const writtenPaths = ({ actions }: History): readonly string[] =>
     return fact.type === 'file/saved' ? [fact.path] : []
   })
 
-const nodeAt = (world: World, path: string): FileNode | undefined => getSorted(terminalOf(world, TERMINAL).files, path)
+export const nodeAt = (world: World, path: string): FileNode | undefined =>
+  getSorted(terminalOf(world, TERMINAL).files, path)
 
 /** Each catch-up gets a folder of its own, so that it replaces nothing that an earlier one has kept. */
-function freeFolder(world: World): string {
+export function freeFolder(world: World): string {
   let number = 1
   while (nodeAt(world, `${HOME}/${OWN_VERSIONS}/${number}`)) number++
   return `${OWN_VERSIONS}/${number}`
@@ -62,4 +63,12 @@ export function ownFilesOf(
     const stays = isInHome && versions.length === 0 && !named.has(name.split('/')[0]!)
     return asImported(stays ? name : `${aside}/${name}`, node)
   })
+}
+
+/** The files that earlier catch-ups have put aside. */
+export function keptVersionsIn(world: World): readonly ImportedFile[] {
+  const folder = `${HOME}/${OWN_VERSIONS}`
+  return sortedEntries(terminalOf(world, TERMINAL).files, `${folder}/`, `${folder}0`).flatMap(([path, node]) =>
+    node.kind === 'directory' ? [] : asImported(path.slice(HOME.length + 1), node),
+  )
 }

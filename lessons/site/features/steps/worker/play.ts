@@ -2,7 +2,7 @@
 import type { Fact } from '#engine/cluster/fact.ts'
 import { advanceHistory, applyAction, type History } from '#engine/cluster/history.ts'
 import { runUntil } from '#engine/cluster/run.ts'
-import type { HelpSettings } from '#engine/cluster/terminal/help-state.ts'
+import { type HelpSettings, settingsForLine } from '#engine/cluster/terminal/help-state.ts'
 import { HOME, isAtPrompt } from '#engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '#engine/cluster/world.ts'
 import { hours, type Millis } from '#engine/std/time.ts'
@@ -18,7 +18,9 @@ export interface RunningStep {
 export function factsOf(step: LessonStep, settings: HelpSettings = {}): readonly Fact[] {
   if (step.type === 'pause') return []
   if (step.type === 'file') return [{ type: 'file/saved', terminal, path: `${HOME}/${step.name}`, text: step.text }]
-  return step.command.split('\n').map((line) => ({ type: 'line/entered', terminal, line, ...settings }))
+  return step.command
+    .split('\n')
+    .map((line) => ({ type: 'line/entered', terminal, line, ...settingsForLine(settings, line) }))
 }
 
 export const runningCommand = ({ world }: History): RunningStep => ({

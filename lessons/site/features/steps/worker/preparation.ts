@@ -5,13 +5,16 @@
  * return to an earlier step, the cluster has to start again. That happens only if it holds no work of the reader's own.
  */
 import type { History } from '#engine/cluster/history.ts'
+import { HOME } from '#engine/cluster/terminal/terminal.ts'
 import { isIdle } from '#engine/shell/state.ts'
-import { terminalIn } from '../../../session/worker/session.ts'
-import type { Blocked, LessonStep, ProgressQuery } from '../model.ts'
-import { isIdleSearch } from './catch-up.ts'
+import { unique } from '#engine/std/lists.ts'
+import { type Session, terminalIn } from '../../../session/worker/session.ts'
+import { type Blocked, type CatchUpRequest, type LessonStep, OWN_VERSIONS, type ProgressQuery } from '../model.ts'
+import { beginCatchUp, goOn, isUnneededSearch } from './catch-up.ts'
 import { remainingWait } from './causes.ts'
 import { type Input, inputsOf, type Run } from './inputs.ts'
 import { stepsSpelled } from './matching.ts'
+import { freeFolder, nodeAt } from './own-files.ts'
 import { followInputs } from './progress.ts'
 import { type KnownCommand, missingBefore, unsavedFor, type Walk } from './walk.ts'
 
@@ -21,7 +24,13 @@ export type Preparation =
   | { readonly type: 'already-running' }
   | { readonly type: 'start-again' }
   /** `awaitsCommand`: an earlier step is still running, and has to end before `steps`. */
-  | { readonly type: 'go-on'; readonly steps: readonly LessonStep[]; readonly awaitsCommand: boolean }
+  | {
+      readonly type: 'go-on'
+      readonly steps: readonly LessonStep[]
+      readonly awaitsCommand: boolean
+      /** The copies that `steps` make of the reader's files, before they save the lesson's versions. */
+      readonly keptFiles: readonly string[]
+    }
 
 function unfinishedRun({ world }: History, inputs: readonly Input[], terminal: Run['terminal']): Run | undefined {
   const { shell, pending } = terminalIn(world, terminal)
@@ -29,10 +38,32 @@ function unfinishedRun({ world }: History, inputs: readonly Input[], terminal: R
   return inputs.findLast((input): input is Run => input.type === 'run' && input.terminal === terminal)
 }
 
+/** The files that the reader has dropped on the page, or that a catch-up has left in their places. */
+const importedPaths = ({ actions }: History): readonly string[] =>
+  actions
+    .flatMap(({ fact }) => (fact.type === 'files/imported' ? fact.files : []))
+    .flatMap(({ path }) => (path.startsWith(`${OWN_VERSIONS}/`) ? [] : path))
+
 /** A step that ran too soon is the only deviation that is not the reader's own work. */
-function hasOwnWork({ deviations }: Walk, { actions }: History): boolean {
-  const hasOwnFiles = actions.some(({ fact }) => fact.type === 'files/imported' && fact.files.length > 0)
-  return hasOwnFiles || deviations.some(({ type }) => type !== 'order')
+const hasOwnWork = ({ deviations }: Walk, history: History): boolean =>
+  importedPaths(history).length > 0 || deviations.some(({ type }) => type !== 'order')
+
+/** If the steps replace a file that the reader may have written, a copy of it is saved first. */
+function goOnKeepingFiles(
+  walk: Walk,
+  history: History,
+  steps: readonly LessonStep[],
+  awaitsCommand: boolean,
+): Preparation {
+  const files = steps.filter((step) => step.type === 'file')
+  const copies = unique(files.map(({ name }) => name)).flatMap((name) => {
+    const text = nodeAt(history.world, `${HOME}/${name}`)?.text
+    const isOfLesson = walk.steps.some((step) => step.type === 'file' && step.name === name && step.text === text)
+    // Steps also edit the lesson's files, as with `sed -i`, so a mere difference does not make a file the reader's.
+    if (text === undefined || isOfLesson || !hasOwnWork(walk, history)) return []
+    return { type: 'file', name: `${freeFolder(history.world)}/${name}`, text } as const
+  })
+  return { type: 'go-on', steps: [...copies, ...steps], awaitsCommand, keptFiles: copies.map(({ name }) => name) }
 }
 
 /** Whether running more steps cannot lead to the cluster in which the essay runs this one. */
@@ -49,10 +80,10 @@ function takeFilesFor(walk: Walk, command: KnownCommand): readonly LessonStep[] 
   return files
 }
 
-/** The steps after `from`, up to the files that `target` needs. */
+/** The commands and pauses between the step `from` and `target`, with the files that they and `target` need. */
 function stepsBetween(walk: Walk, from: number, target: KnownCommand): readonly LessonStep[] {
   const between = walk.steps.flatMap((step, index): readonly LessonStep[] => {
-    if (index <= from || index >= target.index || step.type === 'file' || isIdleSearch(step)) return []
+    if (index <= from || index >= target.index || step.type === 'file' || isUnneededSearch(step)) return []
     const command = walk.commands.find((known) => known.index === index)
     return command ? [...takeFilesFor(walk, command), step] : [step]
   })
@@ -93,9 +124,20 @@ export function preparationFor(history: History, query: ProgressQuery, step: num
     const running = spelled.findLast(({ index }) => index <= walk.tried)
     if (!running || running.index > step) return { type: 'blocked', blocked: blockedBy(last) }
     if (running.index === step) return { type: 'already-running' }
-    return { type: 'go-on', steps: stepsBetween(walk, running.index, target), awaitsCommand: true }
+    return goOnKeepingFiles(walk, history, stepsBetween(walk, running.index, target), true)
   }
   const losesNothing = !hasOwnWork(walk, history) && !unfinishedRun(history, inputs, 'second')
   if (losesNothing && isOffThePath(walk, step)) return { type: 'start-again' }
-  return { type: 'go-on', steps: stepsToGoOn(walk, target, history.world.now), awaitsCommand: false }
+  return goOnKeepingFiles(walk, history, stepsToGoOn(walk, target, history.world.now), false)
+}
+
+/** `start` returns the beginning of the lesson's session. */
+export function beginPreparation(
+  session: Session,
+  preparation: Preparation,
+  request: CatchUpRequest,
+  start: () => History,
+): Session {
+  if (preparation.type === 'start-again') return beginCatchUp(session, start(), { ...request, hasNoOwnWork: true })
+  return preparation.type === 'go-on' ? goOn(session, preparation.steps, preparation.awaitsCommand) : session
 }

@@ -1,5 +1,5 @@
 /** Derives the state of each step, and the reader's last slip, from the session. It is therefore also right after Undo or a share link. */
-import { actionKey, type Progress, type ProgressQuery, type Slip, type StepState } from '../model.ts'
+import { actionKey, OWN_VERSIONS, type Progress, type ProgressQuery, type Slip, type StepState } from '../model.ts'
 import { followRun } from './follow-run.ts'
 import type { Input, Run } from './inputs.ts'
 import { liveOutputsOf } from './live-outputs.ts'
@@ -57,7 +57,7 @@ export function followInputs(inputs: readonly Input[], { steps, attention }: Pro
       const isNoStep = asksForHelp(input) || /^\s*(exit|logout)\s*$/.test(input.typed)
       const slip = isNoStep ? undefined : followRun(walk, input, seen)
       const pressed = walk.commands.find(({ index, command }) => index === seen.clicked && command === input.typed)
-      if (pressed) walk.pressed.set(pressed.index, { run: input, slip })
+      if (pressed) walk.pressed.set(pressed.index, { run: input, slip: withoutLoss(walk, slip) })
       if (asksForHelp(input)) continue
       // A further change may be the reader's own repair of a typo.
       const isAside =
@@ -67,6 +67,7 @@ export function followInputs(inputs: readonly Input[], { steps, attention }: Pro
       else if (!isAside || !lasts(last.slip) || isNews) last = { slip, slipAction: action }
       continue
     }
+    if (input.type === 'save' && input.name.startsWith(`${OWN_VERSIONS}/`)) continue
     if (input.type === 'save') walk.saved.push(input)
     if (input.type === 'save' && last.slip?.type === 'skipped' && isSameFile(steps[last.slip.missing]!, input))
       last = {}
