@@ -24,6 +24,8 @@ const specificNamesIn = (path: FieldPath): readonly string[] =>
 /** The last two names of the path, such as `requests.cpu`. The key of an annotation loses its prefix. */
 function fieldNameOf(path: FieldPath): string {
   const names = specificNamesIn(path).slice(-2)
+  // An object has annotations too, but only those of its Pod template start a rollout, as with `kubectl rollout restart`.
+  if (path.includes('template') && path.includes('annotations')) return 'template.annotations'
   return names.map((name) => name.split('/').at(-1)).join('.') || String(path.at(-1))
 }
 
@@ -64,6 +66,9 @@ export function editBetween(before: KubeObject, after: KubeObject): Edit | undef
   if (paths.length === 0) return undefined
   const common = commonPrefixOf(paths)
   if (paths.length === 1 || specificNamesIn(common).length > 0) return editAt(common, object)
-  const main = paths.find(isImage) ?? paths.find(([first]) => first === 'spec') ?? paths[0]!
+  const inSpec = paths.filter(([first]) => first === 'spec')
+  // The API server fills in fields that were absent, such as a `nodePort`, so a field that had a value is likelier to be the user's change.
+  const replaced = inSpec.find((path) => jsonAtPath(before as unknown as JsonValue, ...path) !== undefined)
+  const main = paths.find(isImage) ?? replaced ?? inSpec[0] ?? paths[0]!
   return { ...editAt(main, object), hasOthers: true }
 }

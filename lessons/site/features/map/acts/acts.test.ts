@@ -213,6 +213,11 @@ describe("the learner's own act", () => {
       'sets label app=debug on Service web',
       '给 Service web 设置标签 app=debug',
     ],
+    [
+      `kubectl patch service web -p '{"spec":{"type":"NodePort"}}'`,
+      'sets type of Service web to NodePort, and more',
+      '把 Service web 的 type 设为 NodePort，另有其他修改',
+    ],
     ['kubectl label service web app-', 'removes label app from Service web', '移除 Service web 的标签 app'],
     [
       'kubectl set resources deployment web --requests=cpu=100',
@@ -223,8 +228,8 @@ describe("the learner's own act", () => {
     ['kubectl taint node node-1 gpu=yes:NoSchedule', 'changes taints of node-1', '修改 node-1 的 taints'],
     [
       'kubectl rollout restart deployment/web',
-      'changes annotations.restartedAt of Deployment web',
-      '修改 Deployment web 的 annotations.restartedAt',
+      'changes template.annotations of Deployment web',
+      '修改 Deployment web 的 template.annotations',
     ],
     [
       patch(withContainer({ readinessProbe: { httpGet: { port: 80 } } })),
