@@ -15,8 +15,18 @@ tasks:
     weight: 3
     check:
       all:
-        - { command: kubefold check scene/web.yaml, contains: Passed, message: broken }
-        - { command: "kubefold check scene/web.yaml --fail-on advice | grep warning:", contains: "warning:", not: true, message: findings }
+        # The copy has an empty Config beside it, so that one of the learner's cannot turn the lints off.
+        - command: >-
+            (copy=$(mktemp -d) && cp scene/web.yaml $copy && cd $copy &&
+            echo '{apiVersion: kubefold/v1, kind: Config}' > kubefold.yaml && kubefold check web.yaml)
+          contains: Passed
+          message: broken
+        - command: >-
+            (copy=$(mktemp -d) && cp scene/web.yaml $copy && cd $copy &&
+            echo '{apiVersion: kubefold/v1, kind: Config}' > kubefold.yaml && kubefold check web.yaml --fail-on advice) | grep warning:
+          contains: "warning:"
+          not: true
+          message: findings
         - command: kubectl create --dry-run=client -f scene/web.yaml -o yaml | grep -E 'hostNetwork. true|privileged. true|hostPath.$' | wc -l | sed 's/.*/found=&./'
           contains: found=0.
           message: file-unsafe
