@@ -30,7 +30,7 @@ const SENTENCES: Patterns = {
     '如果没有，请在 cluster.existing 下列出集群已有的对象；空集群则写：{}',
   'If it does not, make such findings errors in kubefold.yaml: {}':
     '如果没有，请在 kubefold.yaml 中把这类问题设为错误：{}',
-  '{n} finding(s) await(s) the answer, and may be {}.': '有{}个问题取决于这个回答，可能是错误。',
+  '{n} finding(s) await(s) the answer, and may be {}.': '有{}项检查结果取决于这个回答，可能是错误。',
   'Assumed: {;}.': '假设：{}。',
   'Missing objects pass until you list what the cluster has (`kubefold init`), or add --self-contained.':
     '在你列出集群已有的对象（`kubefold init`）或加上 --self-contained 之前，缺少对象不算失败。',
@@ -69,7 +69,7 @@ const PHRASES: Patterns = {
   '{n} inconclusive result(s)': '{}个结果无法判定',
   '{n} workload(s) not checked': '{}个工作负载未检查',
   '{n} file(s) not checked': '{}个文件未检查',
-  '{n} finding(s) await(s) an answer': '{}个问题有待你回答',
+  '{n} finding(s) await(s) an answer': '{}项检查结果有待你回答',
   '{n} held conditionally': '{}条有条件地成立',
   'Configured by {}.': '使用的配置是{}。',
   'No Pod ran.': '没有运行任何 Pod。',

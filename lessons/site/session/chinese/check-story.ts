@@ -5,7 +5,7 @@ const SENTENCES: Patterns = {
   'If {*}, this happens:': '如果{}，就会发生下面的情况：',
   'During the first installation:': '在首次安装期间：',
   'The Check sends no traffic, but some or all requests to {} would have failed for {}.':
-    '这个 Check 不发送流量，但发往{}的部分或全部请求本会失败{}。',
+    '这个 Check 不发送流量，但发往{}的部分或全部请求会持续失败{}。',
 }
 
 const MOMENTS: Patterns = {
@@ -55,7 +55,7 @@ const CAUSES: Patterns = {
     '{}的 `Recreate` 策略会先停止所有 Pod，再启动新的，因此每次更新都会中断服务。',
   'the selector {} never matched any of {}.': '选择算符{}从未匹配{}中的任何对象。',
   '{} asks for {n} replica(s).': '{}只要求{}个副本。',
-  '{*}, whichever ordinary program you run': '{}，无论你运行的是哪种普通程序',
+  '{*}, whichever ordinary program you run': '{}，无论镜像里运行的是哪种常见的程序',
   'Or, if {*}, write `{}`.': '或者，如果{}，请写上 `{}`。',
 }
 
