@@ -2,6 +2,7 @@
 
 import { withKubernetesVersion } from './deploy/versions/with-target.ts'
 import { loadEnvironment } from './load/revision.ts'
+import { type EachTable, withMaskedTable } from './masked-table.ts'
 import { withSelfContained } from './model/config.ts'
 import type { FileTree } from './model/file-tree.ts'
 import type { RunOptions } from './options.ts'
@@ -22,7 +23,7 @@ export interface EachRequest
   readonly runnerFor?: ((manifests: TextFile) => EachOptions['run']) | undefined
 }
 
-export function checkEach(files: FileTree, request: EachRequest): { readonly text: string; readonly exit: number } {
+function tableOf(files: FileTree, request: EachRequest): EachTable {
   const { paths, controllers, seed, runs } = request
   const checks = manifestFiles(files, paths)
   const config = withKubernetesVersion(
@@ -46,3 +47,6 @@ export function checkEach(files: FileTree, request: EachRequest): { readonly tex
   if (verdicts.includes('broken')) return { text, exit: EXIT_CODES.failed }
   return { text, exit: verdicts.includes('unknown') ? EXIT_CODES.inconclusive : EXIT_CODES.passed }
 }
+
+export const checkEach = (files: FileTree, request: EachRequest): EachTable =>
+  withMaskedTable(files, (watched) => tableOf(watched, request))

@@ -1,14 +1,18 @@
-/** Keeps the values of Secrets out of what `kubefold check --each` prints in the terminal. */
-import type { CommandResult } from '../../shell/command.ts'
-import { readManifests } from '../load/files/read-manifests.ts'
-import { fileText } from '../load/files/text.ts'
-import type { FileTree } from '../model/file-tree.ts'
-import { secretsOfCheck } from '../specs/inputs/check-secrets.ts'
+/** Keeps the values of Secrets out of the table of `kubefold check --each`, which quotes the expectations. */
+import { readManifests } from './load/files/read-manifests.ts'
+import { fileText } from './load/files/text.ts'
+import type { FileTree } from './model/file-tree.ts'
+import { secretsOfCheck } from './specs/inputs/check-secrets.ts'
 
-/** A Secret in any file that the command has read counts, whichever argument, Check or step named that file. */
-export function withMaskedOutput(files: FileTree, run: (files: FileTree) => CommandResult): CommandResult {
+export interface EachTable {
+  readonly text: string
+  readonly exit: number
+}
+
+/** A Secret in any file that `run` has read counts. It does not read a Check's own manifests, because other files replace them. */
+export function withMaskedTable(files: FileTree, run: (files: FileTree) => EachTable): EachTable {
   const readPaths = new Set<string>()
-  const result = run({
+  const { text, exit } = run({
     ...files,
     read(path) {
       const bytes = files.read(path)
@@ -17,6 +21,5 @@ export function withMaskedOutput(files: FileTree, run: (files: FileTree) => Comm
     },
   })
   const manifests = [...readPaths].flatMap((path) => readManifests(fileText(files, path), path).manifests)
-  const { secrets } = secretsOfCheck(manifests, undefined, [], undefined)
-  return result.out === undefined ? result : { ...result, out: secrets.mask(result.out) }
+  return { text: secretsOfCheck(manifests, undefined, [], undefined).secrets.mask(text), exit }
 }

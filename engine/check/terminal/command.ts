@@ -33,7 +33,6 @@ import { mutationOutcomeOf } from '../specs/mutants/outcome.ts'
 import { mutationText } from '../specs/mutants/text.ts'
 import { type CheckWatcher, eachRunnerFor, observerFor } from './check-watcher.ts'
 import { printFirstCheck } from './first-check.ts'
-import { withMaskedOutput } from './masked-output.ts'
 import { printReport } from './report.ts'
 import { printRisks } from './risks.ts'
 import { DEFAULT_SEED, runOptionsOf } from './run-options.ts'
@@ -74,16 +73,14 @@ function terminalFiles({ files, directory, argv }: Invocation): FileTree {
   }
 }
 
-/** Implements `--each`. Its table quotes the expectations, which may hold the value of a Secret. */
+/** Implements `--each`. */
 function printEach(files: FileTree, options: RunOptions, flags: FlagValues, watcher?: CheckWatcher): CommandResult {
   if (flags.on('find-fixes'))
     rejectUsage('--find-fixes cannot be combined with --each, which replaces the manifests. Remove one of the two')
   if (flags.isSet('fail-on')) rejectUsage('--each does not support --fail-on. Use one of the two.')
-  return withMaskedOutput(files, (watched) => {
-    const runnerFor = watcher && eachRunnerFor(watcher, watched, options.config)
-    const { text, exit } = checkEach(watched, { ...options, each: flags.list('each'), runnerFor })
-    return { out: text, code: exit }
-  })
+  const runnerFor = watcher && eachRunnerFor(watcher, files, options.config)
+  const { text, exit } = checkEach(files, { ...options, each: flags.list('each'), runnerFor })
+  return { out: text, code: exit }
 }
 
 /** Implements `--mutate`. */
