@@ -63,10 +63,8 @@ test("the reader's choice outlasts scrolling and a reload, and a command's butto
   await toggle.click()
   expect(await isOpenAt(command)).toBe(false)
   await command.getByRole('button').click()
-  await waitForOutput(page, /\$ kubectl apply/)
-  await page.locator('.xterm-helper-textarea:focus').waitFor({ state: 'attached' })
-  await page.keyboard.press('Enter')
-  await waitForOutput(page, /created/)
+  await waitForStage(page, 'visible')
+  await page.locator('.live-output', { hasText: 'created' }).waitFor()
 })
 
 test('a lesson with a stored session resumes it at once', async () => {
