@@ -437,3 +437,15 @@ test('a kept promise counts for the lesson that shows it, and its hints count as
   saveWork('open', { hints: 1 })
   expect(marks()).toEqual(['a/one promise helped'])
 })
+
+test('a promise that two lessons show counts once, and for the second only if that has another result', () => {
+  const ids = ['a/one', 'a/two']
+  const pages = ids.map((id) => ({ id, exercise: id, isLesson: true, promises: ['promise/open'] }))
+  const results = () => resultsOf(loadLearner({ ...catalogue, tasks: [], chapters: [{ pages }] }))
+  const promisesIn = (some) => some.filter(({ source }) => source === 'promise').map(({ lesson }) => lesson)
+  saveWork('open', { kept: { 'web.yaml': '' } })
+  expect(promisesIn(results())).toEqual(['a/one'])
+  for (const id of ids) saveProgress(id, { done: true })
+  expect(promisesIn(results())).toEqual(ids)
+  expect(promisesIn(skillOfCompetency({ lessons: ids, tasks: [] }, results()).results)).toHaveLength(1)
+})

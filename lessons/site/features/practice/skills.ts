@@ -28,6 +28,7 @@ export interface Result {
   readonly lesson: string | undefined
   /** The id of the exercise or the exam task. */
   readonly exercise?: string
+  readonly promise?: string
   readonly mark: Mark
   /** False for a choice among given answers. */
   readonly isInTerminal: boolean
@@ -87,14 +88,18 @@ const exerciseResults = ({ catalogue, exercises }: Learner): readonly Result[] =
       : []
   })
 
-const promiseResults = ({ catalogue, keptPromises }: Learner): readonly Result[] =>
-  lessonsOf(catalogue).flatMap(({ id: lesson, promises = [] }) =>
-    promises
-      .filter((id) => keptPromises.has(id))
-      .map(
-        (id): Result => ({ source: 'promise', lesson, mark: markOfSolved(keptPromises.get(id)!), isInTerminal: true }),
-      ),
-  )
+/**
+ * Two lessons may show the same promise, and it is not stored in which one it was kept. It counts for each of them that has
+ * one of the `others`, or else for the first.
+ */
+const promiseResults = ({ catalogue, keptPromises }: Learner, others: readonly Result[]): readonly Result[] =>
+  [...keptPromises].flatMap(([promise, hints]) => {
+    const showing = lessonsOf(catalogue).filter(({ promises }) => promises?.includes(promise))
+    const begun = showing.filter(({ id }) => others.some(({ lesson }) => lesson === id))
+    return (begun.length > 0 ? begun : showing.slice(0, 1)).map(
+      ({ id }): Result => ({ source: 'promise', lesson: id, promise, mark: markOfSolved(hints), isInTerminal: true }),
+    )
+  })
 
 const quizResults = ({ practice }: Learner): readonly Result[] =>
   practice.quizzes.map(({ lesson, isCorrect, at }) => ({
@@ -140,9 +145,10 @@ function makesGood(result: Result, miss: Result): boolean {
 }
 
 export function resultsOf(learner: Learner): readonly Result[] {
-  const all = [exerciseResults, promiseResults, quizResults, taskResults, drillResults, examResults].flatMap(
-    (collect) => collect(learner),
+  const others = [exerciseResults, quizResults, taskResults, drillResults, examResults].flatMap((collect) =>
+    collect(learner),
   )
+  const all = [...others, ...promiseResults(learner, others)]
   return all.filter((result) => result.mark !== 'missed' || !all.some((other) => makesGood(other, result)))
 }
 
@@ -179,5 +185,7 @@ export function skillOfCompetency(competency: Competency, all: readonly Result[]
     ({ source, lesson = '', exercise = '' }) =>
       tasks.includes(exercise) || (source !== 'exam' && lessons.includes(lesson)),
   )
-  return { level: levelOf(results, lessons), results }
+  const isRepeated = ({ promise }: Result, index: number): boolean =>
+    promise !== undefined && results.findIndex((other) => other.promise === promise) < index
+  return { level: levelOf(results, lessons), results: results.filter((result, index) => !isRepeated(result, index)) }
 }
