@@ -108,7 +108,7 @@ export function WriteStage(props: StageProps): JSX.Element {
   const onTest = (text: string): void => {
     setTesting(true)
     onSolution.search.clear()
-    onBroken.search.start(withCondition(setting.source, open, text), { stopsAtFirstViolation: true })
+    onBroken.search.start(withCondition(setting.source, open, text), { stopsAtFirstViolation: true, isStrict: true })
   }
   const outcome = outcomeOf(onBroken, onSolution)
   const hasFailed = onBroken.verdict === 'broken'

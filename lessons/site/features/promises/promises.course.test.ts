@@ -18,7 +18,10 @@ async function outcomeOf(source) {
   const report = (update) => {
     state = stateAfter(state, update)
   }
-  runJob({ source, stopsAtFirstViolation: true }, { host: await hostFor(source), executor: IN_ORDER, report })
+  runJob(
+    { source, stopsAtFirstViolation: true, isStrict: true },
+    { host: await hostFor(source), executor: IN_ORDER, report },
+  )
   return state.outcome
 }
 

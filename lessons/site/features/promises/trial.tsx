@@ -30,7 +30,7 @@ function verdictOf({ state: { outcome, checks, crash } }: Search): PromiseVerdic
 export function useTrial(source: CheckSource, key?: string): Trial {
   const search = useSearch({ storageKey: key && `promise/${key}` })
   const { state } = search
-  const start = (): void => search.start(source, { stopsAtFirstViolation: true })
+  const start = (): void => search.start(source, { stopsAtFirstViolation: true, isStrict: true })
   if (JSON.stringify(state.source?.files) !== JSON.stringify(source.files)) return { search, start, isRunning: false }
   const verdict = verdictOf(search)
   const result = state.checks[0]?.result

@@ -14,6 +14,8 @@ export interface SearchSettings {
   readonly runs?: number | undefined
   /** A violation leaves the other expectations undecided. */
   readonly stopsAtFirstViolation?: boolean
+  /** A pass that rests on a guess about a program is undecided, as it is for the grader of a promise. */
+  readonly isStrict?: boolean
 }
 
 export type SearchJob = ({ readonly source: CheckSource } & SearchSettings) | { readonly command: SearchCommandRequest }

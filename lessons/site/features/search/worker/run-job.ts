@@ -20,7 +20,7 @@ import {
 } from '#engine/check/terminal/search-command.ts'
 import type { SearchJob, SearchSettings } from '../protocol.ts'
 import type { SearchUpdate, ShownFinding, ShownResult } from '../state.ts'
-import { resultWithoutVerdicts, shownEventOf, shownResultOf } from './shown-result.ts'
+import { resultWithoutVerdicts, shownEventOf, shownResultOf, strictOutcomeOf } from './shown-result.ts'
 
 interface JobContext {
   readonly host: SourceHost
@@ -74,7 +74,7 @@ function repeatedNameError({ files, path }: CheckSource, index: number): ShownRe
 
 function searchSource(
   source: CheckSource,
-  { seed = DEFAULT_SEED, runs, stopsAtFirstViolation = false }: SearchSettings,
+  { seed = DEFAULT_SEED, runs, stopsAtFirstViolation = false, isStrict }: SearchSettings,
   context: JobContext,
 ): void {
   const { host, report } = context
@@ -88,7 +88,8 @@ function searchSource(
     const watched = { ...options, ...watchingOptions(context, options.secrets) }
     const result = runCheck({ ...watched, seed, stopsAtFirstViolation, ...(runs !== undefined && { runs }) })
     const { findings: warnings } = readManifests(one.files[one.path]!, one.path)
-    return shownResultOf({ ...result, findings: [...warnings, ...result.findings] }, options.secrets)
+    const outcome = { ...result, findings: [...warnings, ...result.findings] }
+    return shownResultOf(isStrict ? strictOutcomeOf(outcome) : outcome, options.secrets)
   }
   const names = source.name === undefined ? checkNamesOf(source) : [source.name]
   if (names.length === 0) show(source, () => checkPlainManifests(source, seed))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { resultWithoutVerdicts, shownEventOf, shownResultOf } from './shown-result.ts'
+import { resultWithoutVerdicts, shownEventOf, shownResultOf, strictOutcomeOf } from './shown-result.ts'
 
 const SECRETS = { mask: (text: string) => text.replaceAll('hunter2', '***') }
 
@@ -117,4 +117,10 @@ test('an event has its values masked, and has masked targets only if one has a s
     ...runWith('web', 'hunter2').run,
     maskedTargets: ['web', '***'],
   })
+})
+
+test('a conditional pass is undecided only in a strict search', () => {
+  const outcome = { expectations: [{ verdict: 'held' }], findings: [finding({ rule: 'check-conditional' })] }
+  expect(shown(outcome).outcome).toBe('held')
+  expect(shown(strictOutcomeOf(outcome)).outcome).toBe('inconclusive')
 })

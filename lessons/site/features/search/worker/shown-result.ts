@@ -66,19 +66,26 @@ function boundOf({ runs, faultCoverage: coverage }: CheckOutcome): Bound {
   return { type: isComplete ? 'all-cases' : 'tried-cases', count, maxFaults, kinds }
 }
 
-function withoutCondition({ onlyIf, ...expectation }: ExpectationResult): ExpectationResult {
-  return onlyIf ? { ...expectation, verdict: 'undecided', reason: `it held ${onlyIfText(onlyIf)}` } : expectation
+/** Moves the condition of a pass into its reason, which the page shows. */
+function withConditionAsReason({ onlyIf, ...expectation }: ExpectationResult): ExpectationResult {
+  return onlyIf ? { ...expectation, reason: `it held ${onlyIfText(onlyIf)}` } : expectation
 }
 
+/** For a search that accepts no pass that rests on a guess about a program. */
+export const strictOutcomeOf = (outcome: CheckOutcome): CheckOutcome => ({
+  ...outcome,
+  findings: outcome.findings.map(withoutConditionalPass),
+  expectations: outcome.expectations.map((one) => (one.onlyIf ? { ...one, verdict: 'undecided' } : one)),
+})
+
 export function shownResultOf({ playbacks = [], ...unmasked }: CheckOutcome, secrets: Secrets): ShownResult {
-  // The course shows no pass that rests on a guess about a program.
-  const result = maskResult({ ...unmasked, findings: unmasked.findings.map(withoutConditionalPass) }, secrets)
+  const result = maskResult(unmasked, secrets)
   const { expectations, toleratedFailures = [] } = result
   return {
     ...resultWithoutVerdicts(result),
     outcome: outcomeOf(result),
     bound: boundOf(result),
-    expectations: expectations.map(withoutCondition),
+    expectations: expectations.map(withConditionAsReason),
     details: [
       ...expectations.filter(({ values }) => values).map((one) => `${one.says}: ${valueVerdictLines(one).join('; ')}`),
       ...toleratedFailures.map(({ message }) => message),
