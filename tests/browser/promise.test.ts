@@ -113,7 +113,7 @@ test('a promise is broken, a repair that never starts is played, and then the sa
   expect(await game.locator('.player-title').textContent()).toBe(task.title.en)
   expect(await game.locator('.player-verdict').textContent()).toBe('Repair failed')
   await testRepair(task.solution)
-  await game.getByText('This time the attack failed').waitFor()
+  await game.getByText('This time the promise held').waitFor()
   await shows('Promise kept')
   expect(await game.locator('.player-mark.is-fault').count()).toBe(1)
   expect(await game.locator('.player-line.is-former').count()).toBe(1)

@@ -85,7 +85,7 @@ function headingOf(props: BoardProps, state: AttackState): Heading {
 function statusOf({ setting: { language, budget }, faults, before }: BoardProps, { phase }: AttackState): string {
   const strings = PROMISE_STRINGS[language]
   if (phase === 'broken' && faults.length > 0) return strings.youBrokeIt
-  if (before) return phase === 'ended' ? strings.attackFailed : strings.sameAttack
+  if (before) return phase === 'ended' ? strings.heldThisTime : strings.sameAttack
   return strings.faultsLeft(budget.max - faults.length)
 }
 

@@ -109,7 +109,7 @@ export function RepairStage(props: StageProps): JSX.Element {
       {failure ? strings.stages.repair : strings.edit}
     </button>
   )
-  const isChanged = Object.keys(work.files).length > 0
+  const isChanged = Object.entries(work.files).some(([path, text]) => text.trimEnd() !== task.files[path]?.trimEnd())
   if (!isEditing && failure) return <FailedRepair {...{ setting, trial, failure, isChanged, actions }} />
   const attack = {
     source: props.setting.source,

@@ -27,6 +27,8 @@ export function withLabels(run: RecordedRun, chart: PromiseChart | undefined): R
   const [promise, ...guards] = run.properties
   if (!promise) return run
   const measured = chart?.good ? undefined : measureOf(promise)?.label.en
+  // The drawing has a part for each number in the conditions. Only the charted one has a label by the author, and the others would
+  // show raw field names, so they are dropped.
   const parts = run.frames.parts.flatMap((part) => {
     const shown = part.changes.find(({ state }) => state)?.state
     if (shown?.kind !== 'Measure') return [part]
@@ -36,6 +38,7 @@ export function withLabels(run: RecordedRun, chart: PromiseChart | undefined): R
     )
     return [{ ...part, changes }]
   })
+  // A link needs both of its ends.
   const dropped = run.frames.parts.filter(({ label }) => parts.every((part) => part.label !== label))
   const links = run.frames.links.filter(({ changes }) =>
     changes.every(({ state }) => dropped.every(({ label }) => label !== state?.from && label !== state?.to)),

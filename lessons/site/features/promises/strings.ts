@@ -98,7 +98,7 @@ const EN = {
   rematch: (count: number) =>
     `The search tried ${counted(count, 'case')}, and could not break your repair. Now watch the attack that broke the promise before.`,
   sameAttack: 'The same attack again',
-  attackFailed: 'This time the attack failed. Undo lets you try another.',
+  heldThisTime: 'This time the promise held. Undo lets you try another attack.',
   guard: (rule: string) => `The promise also requires this: “${rule}”.`,
   repairFailed: 'Repair failed',
   failures: {
@@ -228,7 +228,7 @@ const ZH_CN: typeof EN = {
     `搜索尝试了 ${count} 种情况（${boundText(budget)['zh-cn']}），都没能打破承诺。你也可以亲手攻击修复后的集群。`,
   rematch: (count) => `搜索尝试了 ${count} 种情况，承诺都守住了。现在重演之前打破承诺的那次攻击。`,
   sameAttack: '重演同一次攻击',
-  attackFailed: '这次攻击没有得手。按“撤销”可以换一种试试。',
+  heldThisTime: '这次承诺守住了。按“撤销”可以换一种攻击试试。',
   guard: (rule) => `承诺还要求：“${rule}”。`,
   repairFailed: '修复未通过',
   failures: {

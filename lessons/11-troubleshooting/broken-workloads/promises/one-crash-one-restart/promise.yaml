@@ -18,7 +18,7 @@ attackHint:
   en: A new Pod always works. Which fault starts a new container in the old Pod?
   zh-cn: 新 Pod 总是正常的。哪种故障会在旧 Pod 里启动新容器？
 hints:
-  - en: In a run that the search has found, choose “More” and then “Terminal”, and run `kubectl logs deployment/web`. Why is that file still there?
-    zh-cn: 在搜索找到的反例中选择“更多”，再选择“终端”，运行 `kubectl logs deployment/web`。那个文件为什么还在？
+  - en: Press “Test the repair” with the files unchanged. In the run that fails, choose “More” to open the terminal, and run `kubectl logs deployment/web` after the crash. Why is that file still there?
+    zh-cn: 先不修改文件，直接按“测试修复”。在失败的那次运行中选择“更多”打开终端，等容器崩溃之后运行 `kubectl logs deployment/web`。那个文件为什么还在？
   - en: An `emptyDir` outlives the container, and so does the lock file in it. Mount the volume at `/var/shop/cache`, so that it keeps only the cache.
     zh-cn: "`emptyDir` 比容器活得久，里面的锁文件也一样。把卷挂载到 `/var/shop/cache`，让它只保留缓存。"
