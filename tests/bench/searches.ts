@@ -11,7 +11,16 @@ import { startSite } from '../browser/site.ts'
 import { openInWorkbench, SEARCH_BUTTON } from '../browser/workbench-search.ts'
 
 export interface SearchSample {
-  readonly measure: 'click' | 'fault' | 'progress' | 'stop' | 'step' | 'counterexample' | 'proof' | 'workers'
+  readonly measure:
+    | 'click'
+    | 'fault'
+    | 'progress'
+    | 'stop'
+    | 'step'
+    | 'counterexample'
+    | 'whole-search'
+    | 'proof'
+    | 'workers'
   readonly name: string
   readonly value: number
 }
@@ -77,9 +86,17 @@ async function enterSolution(page: Page, { solution }: PromiseTask): Promise<voi
   await page.waitForTimeout(WARM_UP_MILLIS)
 }
 
+/** The search begins unseen with the first fault, or after five seconds. Here the click comes before both, and so starts it. */
+async function timeOfWholeSearch(folder: string, task: PromiseTask): Promise<number> {
+  const page = await openPromise(folder, task)
+  const [found] = await timesAfterClick(buttonIn(page, 'Let the search try'), BACK)
+  return found!
+}
+
 async function measurePromise(folder: string): Promise<readonly SearchSample[]> {
   const { task } = readPromiseFolder(folder)
   const { name } = task
+  const whole = await timeOfWholeSearch(folder, task)
   const page = await openPromise(folder, task)
   const [menu] = await timesAfterClick(page.locator(TARGET).first(), '.drawing-menu')
   // The drawing marks the target at once, and the chart gets its mark from the simulated run.
@@ -105,6 +122,7 @@ async function measurePromise(folder: string): Promise<readonly SearchSample[]> 
     { measure: 'fault', name, value: simulated! },
     { measure: 'progress', name, value: progress! },
     { measure: 'counterexample', name, value: found! },
+    { measure: 'whole-search', name, value: whole },
     { measure: 'step', name, value: Math.max(back!, next!) },
     { measure: 'proof', name, value: proof! },
   ]
