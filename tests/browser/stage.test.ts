@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import {
+  clickTerminal,
   runCommand,
   SCREENSHOT_DIR,
   type Site,
@@ -27,6 +28,8 @@ test('the dividers move by pointer and keyboard, and keep their positions', asyn
   const { page } = await site.open('/networking/services/', { width: 1440, height: 900 })
   await waitForPrompt(page)
   const terminal = async () => (await page.locator('.terminal-pane').boundingBox())!
+  await clickTerminal(page)
+  await page.locator('.splitter-upper').waitFor()
   const before = await terminal()
   await page.locator('.splitter-prose').hover()
   await page.mouse.down()
@@ -38,6 +41,8 @@ test('the dividers move by pointer and keyboard, and keep their positions', asyn
   expect(after.x - before.x).toBeCloseTo(200, -1)
   expect(after.y).toBeLessThan(before.y - 10)
   await page.reload()
+  await waitForPrompt(page)
+  await clickTerminal(page)
   await expect.poll(terminal).toEqual(after)
 })
 
