@@ -1,11 +1,17 @@
 /** The runs that show what a learner's repair has done, where the search on that repair has no counterexample to play. */
 import { isOnlyNodes } from '#engine/check/deploy/cluster/deploy.ts'
+import { isError } from '#engine/check/model/finding.ts'
 import type { RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
 import type { CheckSource, PlannedFault, RunPlan } from '#engine/check/model/run-plan.ts'
+import { environmentOfCheck } from '#engine/check/specs/check-options.ts'
+import { readCheckFile } from '#engine/check/specs/file/read-check.ts'
+import { cachedDeployBySeed } from '#engine/check/specs/initial-state.ts'
 import { type Playback, playPlan, retargetPlan } from '#engine/check/specs/playback/play.ts'
-import type { SourceHost, SourceOptions } from '#engine/check/specs/playback/source.ts'
+import { type SourceHost, type SourceOptions, sourceOptionsOf } from '#engine/check/specs/playback/source.ts'
 import { runCheck } from '#engine/check/specs/run-check.ts'
+import { sharedFrom } from '#engine/cluster/history.ts'
 import { PRESETS } from '#engine/cluster/presets/presets.ts'
+import { minutes } from '#engine/std/time.ts'
 import { brokenPropertyOf, frameAtTime } from '#shared/player/run.ts'
 
 interface OpenedSource {
@@ -35,33 +41,73 @@ function brokenRunOf(source: CheckSource, plan: RunPlan, host: SourceHost): Reco
   return 'findings' in played || !brokenPropertyOf(played.untried) ? undefined : played.untried
 }
 
-/** For the condition `ready`, a Service only has to exist. */
-const READY = {
-  eventually: 'ready && services.all(s, !has(s.spec.selector) || pods.labelled(s).size() > 0)',
-  after: 'installStart',
-  within: '2m',
-}
+const DEADLINE = { after: 'installStart', within: '2m' }
+
+/**
+ * They are tried in this order. For `ready`, a Service only has to exist. But a Service also has no Pods if their controller does not
+ * start, so it is blamed only if everything else is ready.
+ */
+const READY_EXPECTATIONS = [
+  { eventually: 'ready', ...DEADLINE },
+  // A container without a readiness probe is ready for a moment before each crash.
+  { stable: 'ready', for: '20s', ...DEADLINE },
+  { eventually: 'services.all(s, !has(s.spec.selector) || pods.labelled(s).size() > 0)', ...DEADLINE },
+]
 
 /** The same manifests, with a Check that only expects them to become ready. */
-function installationSource({ source, options }: OpenedSource, title: Sentence): CheckSource {
+function installationSource({ source, options }: OpenedSource, title: Sentence, expectation: object): CheckSource {
   const check = options.manifest.object as { readonly spec?: { readonly cluster?: string } }
   const preset = check.spec?.cluster ?? ''
   // Otherwise the checker would give manifests that do not become ready a larger cluster than the learner has seen.
   const nodes = Object.hasOwn(PRESETS, preset) && isOnlyNodes(preset) ? { nodeCount: PRESETS[preset]!.nodes } : {}
   const text = JSON.stringify({
     ...check,
-    spec: { ...check.spec, steps: undefined, faults: undefined, expect: [READY] },
+    spec: { ...check.spec, steps: undefined, faults: undefined, traffic: undefined, expect: [expectation] },
   })
   return { ...source, ...nodes, titles: [title], files: { ...source.files, [source.path]: text } }
 }
 
+function failedInstallationOf(opened: OpenedSource, title: Sentence): FailedRun | undefined {
+  const { plan, host } = opened
+  for (const expectation of READY_EXPECTATIONS) {
+    const source = installationSource(opened, title, expectation)
+    const run = brokenRunOf(source, plan, host)
+    if (run) return { source, plan, run, isInstallation: true }
+  }
+  return undefined
+}
+
+/**
+ * The checker makes up an object that the manifests lack, such as a misspelt claim, but not in a cluster that it is given. The files of
+ * a promise are the whole application, so this gives it the cluster as it was before the installation.
+ */
+function withoutAssumedObjects(opened: OpenedSource, title: Sentence): OpenedSource | undefined {
+  const { source, plan, host } = opened
+  const options = sourceOptionsOf(installationSource(opened, title, READY_EXPECTATIONS[0]!), host)
+  if ('findings' in options) return undefined
+  const { check } = readCheckFile(options.manifest.object)
+  if (!check) return undefined
+  const inputs = options.inputsOf(check)
+  if (inputs.findings.some(isError)) return undefined
+  const environment = environmentOfCheck(check, options.environment)
+  const { beforeInstall } = cachedDeployBySeed(check, inputs, { ...options, environment })(plan.seed)
+  return {
+    ...opened,
+    source: { ...source, start: sharedFrom(beforeInstall), timeout: minutes(3) },
+    host: { ...host, openStart: () => beforeInstall },
+  }
+}
+
 /** Undefined if the plan breaks nothing, or if the API server rejects a manifest. `title` says that the manifests become ready. */
 export function failedRunOf(opened: OpenedSource, title: Sentence): FailedRun | undefined {
-  const { plan, host } = opened
-  const isInstallation = 'findings' in playPlan(opened.source, plan, host)
-  const source = isInstallation ? installationSource(opened, title) : opened.source
-  const run = brokenRunOf(source, plan, host)
-  return run && { source, plan, run, isInstallation }
+  const { source, plan, host } = opened
+  const played = playPlan(source, plan, host)
+  if (!('findings' in played) && brokenPropertyOf(played.untried))
+    return { source, plan, run: played.untried, isInstallation: false }
+  const failed = 'findings' in played ? failedInstallationOf(opened, title) : undefined
+  if (failed) return failed
+  const asWritten = withoutAssumedObjects(opened, title)
+  return asWritten && failedInstallationOf(asWritten, title)
 }
 
 function commonLength(one: string, other: string): number {

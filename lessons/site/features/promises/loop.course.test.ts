@@ -6,7 +6,8 @@ import { repairedSource } from '#exercises/promises/task.ts'
 import { brokenPropertyOf } from '#shared/player/run.ts'
 import { seriesOf } from '#shared/player/series.ts'
 import { PLAYER_STRINGS } from '#shared/player/strings.ts'
-import { ANSWERS, openRun } from '../player/answers.ts'
+import { hostFor } from '../../session/worker/check-host.ts'
+import { ANSWERS, openRun, validSubject } from '../player/answers.ts'
 import { guardSentence } from './breach.ts'
 import { promiseFoldersOf } from './catalogue.ts'
 import { withLabels } from './labels.ts'
@@ -52,6 +53,26 @@ test.each([
     [failed.run.cause, ...failed.run.moments.map(({ sentence }) => sentence)].map(({ en }) => en).join(' '),
   ).toMatch(reason)
 })
+
+test.each([
+  ['exactly-two-servers', 'alpine/k8s:1.36.3', 'kubefold/tea-shop:9.9', /image `kubefold.tea-shop:9.9` does not exist/],
+  ['exactly-two-servers', 'while true', 'exit 1; while true', /container `controller` fails with exit code 1/],
+  ['stuck-server', 'app: web', 'app: shop', /Service `web` selects no Pod.*`app=shop`/],
+  ['orders-survive', 'claimName: orders', 'claimName: order', /PersistentVolumeClaim `order`, which does not exist/],
+  ['orders-survive', 'storageClassName: disk', 'storageClassName: disks', /`disks`, but no StorageClass has that name/],
+])(
+  '%s with "%s" changed to "%s" does not start, and is played with the true cause',
+  async (name, right, wrong, cause) => {
+    const { task } = folderOf(name)
+    const repair = Object.entries(task.solution).map(([file, text]) => [file, text.replace(right, wrong)])
+    const failed = ANSWERS.failedRun(open(task, Object.fromEntries(repair)), TITLE)
+    expect(failed.isInstallation).toBe(true)
+    expect(failed.run.cause.en).toMatch(cause)
+    // The player opens the run again from its source.
+    const reopened = openRun(validSubject(failed), await hostFor(failed.source))
+    expect(reopened.playback().untried.cause).toEqual(failed.run.cause)
+  },
+)
 
 test('a repair that never starts is played on as many nodes as the attack', () => {
   const { task, mistakes } = folderOf('stuck-server')
