@@ -28,12 +28,12 @@ function LessonLink({ answer, language }: AnswerViewProps) {
 }
 
 function Evidence({ step, language, type }: AnswerViewProps & { readonly step: AnswerStep }) {
-  const { run } = STRINGS[language]
+  const { typeCommand } = STRINGS[language]
   return (
     <>
       {step.evidence.map(({ command, shows }) => (
         <div key={command + shows} class="why-evidence">
-          <button type="button" title={run} aria-label={`${run}: ${command}`} onClick={() => type(command)}>
+          <button type="button" title={typeCommand} aria-label={`${run}: ${command}`} onClick={() => type(command)}>
             <span aria-hidden="true">▸</span> <code>{command}</code>
           </button>
           <p>

@@ -34,7 +34,12 @@ export const Bullets = ({ lines }: { readonly lines: readonly string[] }) => (
 )
 
 export const Command = ({ line, language }: { readonly line: string; readonly language: Language }) => (
-  <button type="button" class="drill-command" title={STRINGS[language].run} onClick={() => suggestCommand(line)}>
+  <button
+    type="button"
+    class="drill-command"
+    title={STRINGS[language].typeCommand}
+    onClick={() => suggestCommand(line)}
+  >
     <code>{line}</code>
   </button>
 )
