@@ -33,7 +33,12 @@ function Evidence({ step, language, type }: AnswerViewProps & { readonly step: A
     <>
       {step.evidence.map(({ command, shows }) => (
         <div key={command + shows} class="why-evidence">
-          <button type="button" title={typeCommand} aria-label={`${run}: ${command}`} onClick={() => type(command)}>
+          <button
+            type="button"
+            title={typeCommand}
+            aria-label={`${typeCommand}: ${command}`}
+            onClick={() => type(command)}
+          >
             <span aria-hidden="true">▸</span> <code>{command}</code>
           </button>
           <p>
