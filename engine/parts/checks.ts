@@ -1,6 +1,6 @@
-/** Check files, run from a terminal or by an exercise. */
-import * as command from '../check/terminal/command.ts'
+/** Check files, as an exercise runs them and as the editor reads them. */
+import * as reading from '../check/specs/file/read-check.ts'
 import * as grading from '../grading/check-exercises.ts'
 import { registerLazyPart } from '../std/part.ts'
 
-registerLazyPart('checks', () => [command, grading])
+registerLazyPart('checks', () => [reading, grading])

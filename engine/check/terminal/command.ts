@@ -37,8 +37,6 @@ import { printReport } from './report.ts'
 import { printRisks } from './risks.ts'
 import { DEFAULT_SEED, runOptionsOf } from './run-options.ts'
 
-export { readCheckFile } from '../specs/file/read-check.ts'
-
 const EXIT = { passed: 0, failed: 1, usage: 2, inconclusive: 4 } as const
 
 /** Thrown and caught within this file. */

@@ -62,11 +62,11 @@ const answer: Command = simpleCommand(({ argv, files }) => {
  * Returns the module of `kubefold check`, which is loaded on demand. It imports this file, so its type is written out
  * here instead of imported.
  */
-const checks = lazyPart<{ readonly kubefold: Command }>('checks')
+const checker = lazyPart<{ readonly kubefold: Command }>('checker')
 
 const kubefold: Command = {
   description: 'Test expectations under injected faults: kubefold check FILE…',
-  run: (state, input, host) => withoutNotices(() => checks().kubefold.run(state, input, host)),
+  run: (state, input, host) => withoutNotices(() => checker().kubefold.run(state, input, host)),
 }
 
 export const teachingCommands = (

@@ -3,13 +3,16 @@ import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { importedPath } from '../../../../scripts/build/imported-path.js'
 
-test("the course's cluster does not import the table", () => {
+/** The terminal's `kubefold check` is the real one, so it knows the versions. The course never imports the file that loads every part. */
+const LOADS_CHECKER = [join('engine/parts/checker.ts'), join('engine/parts/index.ts')]
+
+test("the course's cluster imports the table only for the terminal's checker", () => {
   const seen = new Set(
     globSync([
       'engine/parts/*.ts',
       'lessons/site/session/worker/**/*.ts',
       'lessons/site/features/*/*queries.ts',
-    ]).filter((one) => !one.includes('.test.')),
+    ]).filter((one) => !one.includes('.test.') && !LOADS_CHECKER.includes(one)),
   )
   for (const file of seen)
     for (const [, path] of readFileSync(file, 'utf8').matchAll(
