@@ -2,13 +2,13 @@
 
 import { withKubernetesVersion } from './deploy/versions/with-target.ts'
 import { loadEnvironment } from './load/revision.ts'
-import { type EachTable, withMaskedTable } from './masked-table.ts'
 import { withSelfContained } from './model/config.ts'
 import type { FileTree } from './model/file-tree.ts'
 import type { RunOptions } from './options.ts'
 import { EXIT_CODES } from './report/results/exit-code.ts'
 import { type EachOptions, type FileCheckResult, runChecksWith, tableText } from './specs/each.ts'
 import { manifestFiles } from './specs/each-files.ts'
+import { type EachTable, withMaskedTable } from './specs/each-masking.ts'
 import { stepFiles } from './specs/inputs/input-source.ts'
 import type { TextFile } from './specs/inputs/inputs.ts'
 

@@ -1,8 +1,8 @@
 /** Keeps the values of Secrets out of the table of `kubefold check --each`, which quotes the expectations. */
-import { readManifests } from './load/files/read-manifests.ts'
-import { fileText } from './load/files/text.ts'
-import type { FileTree } from './model/file-tree.ts'
-import { secretsOfCheck } from './specs/inputs/check-secrets.ts'
+import { readManifests } from '../load/files/read-manifests.ts'
+import { fileText } from '../load/files/text.ts'
+import type { FileTree } from '../model/file-tree.ts'
+import { secretsOfCheck } from './inputs/check-secrets.ts'
 
 export interface EachTable {
   readonly text: string
