@@ -89,7 +89,7 @@ describe('the wording', () => {
   })
 
   test('has no space before a name that begins in Chinese', () => {
-    expect(actText(ZH_CN, [act({ type: 'add-version' }, '新 ReplicaSet')])).toBe('模板变了：创建新 ReplicaSet')
+    expect(actText(ZH_CN, [act({ type: 'add-version' }, '新 ReplicaSet')])).toBe('尚无匹配此模板的：创建新 ReplicaSet')
   })
 
   test('has the right plural of a kind', () => {

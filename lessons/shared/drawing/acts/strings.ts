@@ -151,7 +151,7 @@ const ZH_CN: typeof EN = {
   acts: {
     create: (what, action) => `${zhReason(motiveOf('zh-cn', action))}创建 ${what}`,
     delete: (what, action) => `${zhReason(motiveOf('zh-cn', action))}删除 ${what}`,
-    'add-version': (what) => `没有匹配模板的副本集：创建 ${what}`,
+    'add-version': (what) => `尚无匹配此模板的：创建 ${what}`,
     'finish-job': (what, { hasFailed }) =>
       hasFailed ? `不再重试：把 ${what} 标记为失败` : `成功数已达标：把 ${what} 标记为完成`,
     'fail-to-create': (_what, { refusal }) =>
