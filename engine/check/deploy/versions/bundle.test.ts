@@ -3,8 +3,12 @@ import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { importedPath } from '../../../../scripts/build/imported-path.js'
 
-/** The terminal's `kubefold check` is the real one, so it knows the versions. The course never imports the file that loads every part. */
-const LOADS_CHECKER = [join('engine/parts/checker.ts'), join('engine/parts/index.ts')]
+/** The terminal's `kubefold check` is the real one, so it knows the versions. The other two load every part, in workers of their own. */
+const LOADS_CHECKER = [
+  'engine/parts/checker.ts',
+  'engine/parts/index.ts',
+  'lessons/site/session/worker/check-host.ts',
+].map((path) => join(path))
 
 test("the course's cluster imports the table only for the terminal's checker", () => {
   const seen = new Set(
@@ -19,6 +23,6 @@ test("the course's cluster imports the table only for the terminal's checker", (
       /^(?:import|export) (?!type )[^'=]*'([.#][^']*\.(?:ts|json))'/gm,
     ))
       seen.add(relative('.', importedPath(path, file)))
-  expect(seen).toContain(join('engine/check/load/charts/helm-environment.ts'))
+  expect(seen).toContain(join('engine/check/specs/run-check.ts'))
   expect(seen).not.toContain(join('engine/check/knowledge/kubernetes-versions.generated.json'))
 })
