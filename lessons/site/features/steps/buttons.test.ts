@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
 import { fileIn, pathOf } from '../../session/worker/home.ts'
+import '../../session/worker/lazy/chinese.ts'
 import { applyAction, enter } from '../../session/worker/session.ts'
 import { APPEND, after, PHASE, pressButton, RUN, steps, wait } from './fixtures.ts'
 import { inputsOf } from './worker/inputs.ts'
@@ -151,3 +152,32 @@ test('lines that wait behind a running step still run after a button', () => {
 
 test('a step that the reader has jumped over is named, rather than the later step that has run', () =>
   expect(outputsOf(pressAll(after('MINE=1', APPEND), 2))[2].slip).toMatchObject({ type: 'skipped', missing: 0 }))
+
+test('a file that does not exist yet is not copied', () =>
+  expect(pressAll(after('MINE=1'), 4).preparation.keptFiles).toEqual([]))
+
+test('each step that was left out gets the version of a file that it needs', () => {
+  const version = (text) => ({ type: 'file', name: 'a.txt', text })
+  const [first, second, last] = essayOf('cat a.txt >> log', 'cat a.txt | tee -a log', 'cat log')
+  const essay = [version('1\n'), first, version('2\n'), second, last]
+  expect(outputsOf(press(readerOf(after()), 4, essay), essay)[4].text).toBe('1\n2\n')
+})
+
+test('a later change is not named as the cause of an earlier difference', () => {
+  const essay = [{ type: 'command', command: 'echo tea', output: 'coffee\n' }]
+  const reader = press(readerOf(after()), 0, essay)
+  const changed = { ...reader, session: wait(enter(reader.session, ['MINE=1'])) }
+  expect(outputsOf(changed, essay)[0].slip).toEqual({ type: 'differs', step: 0, cause: undefined })
+})
+
+test("a Chinese page translates the live output of kubefold's own commands", () => {
+  const essay = essayOf('poweroff node-1')
+  const { session, attention } = press(readerOf(after()), 0, essay)
+  const { outputs } = progressOf(
+    inputsOf(session.history),
+    session.history.world.now,
+    { steps: essay, attention },
+    true,
+  )
+  expect(outputs[0].text).toMatch(/node-1.*\p{sc=Han}/u)
+})

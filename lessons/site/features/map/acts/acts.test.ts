@@ -252,6 +252,11 @@ describe("the learner's own act", () => {
     ])
   })
 
+  test("hides a variable's value, also when it replaces another", () => {
+    const line = 'kubectl set env deployment/web PASSWORD=old; kubectl set env deployment/web PASSWORD=hunter2'
+    expect(ownActs('en', line)).toEqual(['changes env of Deployment web', 'changes env.value of Deployment web'])
+  })
+
   test("names a Secret's key, and never its value", () => {
     const create = 'kubectl create secret generic db --from-literal=password=old'
     const line = `${create}; kubectl patch secret db -p '{"stringData":{"password":"hunter2"}}'`
