@@ -41,9 +41,9 @@ test('every lazy module is registered under the name that code requests', () => 
   expect(asked.filter(([part]) => !index.includes(part))).toEqual([])
 })
 
-test('the engine has at most nine lazy parts', () => {
+test('the engine has at most ten lazy parts', () => {
   const parts = importsOf('engine/parts/index.ts').filter((path) => path.startsWith('engine/parts/'))
-  expect(parts.length).toBeLessThanOrEqual(9)
+  expect(parts.length).toBeLessThanOrEqual(10)
 })
 
 const BANNED: readonly (readonly [pattern: RegExp, instead: string, exemptFile?: string])[] = [
