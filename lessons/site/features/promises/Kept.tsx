@@ -1,4 +1,8 @@
-/** A promise that is kept. The attack that broke it is played against the repair, and then the learner may try others. */
+/**
+ * The last screen of a promise, which is a Check whose manifests the learner repairs. It appears once the repair has passed. It first
+ * replays the faults that broke the original manifests, such as a deleted Pod, on the repaired ones. The code calls that run the
+ * rematch. The learner may then cause other faults.
+ */
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
@@ -13,9 +17,10 @@ import type { Setting } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 
 interface KeptProps {
-  /** Its source has the repair. */
+  /** The promise, with the learner's repaired manifests in place of the original ones. */
   readonly setting: Setting
   readonly askRematch: () => Promise<Rematch | undefined>
+  /** How many runs the search has tried on the repair. */
   readonly bound: Bound
   readonly actions: ComponentChildren
 }

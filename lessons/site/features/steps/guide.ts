@@ -1,6 +1,7 @@
 /**
  * The page's shared state about the reader's progress through the steps of an essay. follow.ts keeps it up to date, and the essay's
- * blocks, the notice and the "Why?" panel show it. model.ts defines its terms, such as a slip.
+ * blocks, the notice and the "Why?" panel show it. A step is a command, a file or a pause of the essay. A slip is a way in which the
+ * reader has departed from the steps, such as running `kubectl logs web` before the step that creates that Pod.
  */
 import { signal } from '@preact/signals-core'
 import { useSignal } from '../../platform/use-signal.ts'
@@ -8,9 +9,9 @@ import type { Blocked, Progress } from './model.ts'
 
 export interface Guide {
   readonly progress?: Progress | undefined
-  /** The `slipAction` whose notice the reader has closed. */
+  /** The reader has closed the notice about a command. This is that command's position among the session's actions. */
   readonly dismissed?: number | undefined
-  /** The reader had run a step twice, and the page has removed the second run before the last command. */
+  /** The reader ran a step twice. When they entered the next step, the page first undid the second run. */
   readonly hasUndoneRepeat?: boolean
   /** The step whose button was pressed while another command held the terminal. */
   readonly blocked?: (Blocked & { readonly step: number }) | undefined

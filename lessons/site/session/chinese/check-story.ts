@@ -1,4 +1,8 @@
-/** The story of a broken run in the report of `kubefold check` in Chinese: its moments and its cause. */
+/**
+ * Chinese translations for the part of the report of `kubefold check` that says, step by step, how a run broke a Check, and why.
+ * Each key is an English sentence with placeholders, such as "During the first installation:" or "It lands on {}.". phrasebook.ts
+ * matches the placeholders.
+ */
 import type { Patterns } from './phrasebook.ts'
 
 const SENTENCES: Patterns = {

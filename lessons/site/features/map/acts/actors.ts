@@ -61,7 +61,10 @@ export function isOnlyStored({ steps, isActing, hasReaction, waits, now }: MapAc
   return !isActing && !hasReaction && waits.length === 0 && now - last.at >= REACTION_TIME
 }
 
-/** For a learner who is to find a fault. A wait would name the fault, so only the steps after their own input are left. */
+/**
+ * For a learner who is to find a fault. A wait would name the fault, so only the steps after their own input are left.
+ * A hidden wait counts as a reaction, so that the Map does not say that the change was only stored.
+ */
 export const withoutClues = (activity: MapActivity): MapActivity => ({
   ...activity,
   hasReaction: activity.hasReaction || activity.waits.length > 0,
