@@ -10,7 +10,12 @@ import { loadEnvironment } from '../../engine/check/load/revision.ts'
 import type { Application } from '../../engine/check/model/application.ts'
 import type { SourceConfig } from '../../engine/check/model/config.ts'
 import { isFolder } from '../../engine/check/model/file-tree.ts'
-import { checkNameFrom, rankApplications, sourcesOf } from '../../engine/check/starter-spec/sources.ts'
+import {
+  checkNameFrom,
+  rankApplications,
+  sourcesOf,
+  withConvertedPaths,
+} from '../../engine/check/starter-spec/sources.ts'
 import { generateStarter, starterNotes } from '../../engine/check/starter-spec/starter-check.ts'
 import { unique } from '../../engine/std/lists.ts'
 import { isWithin } from '../../engine/std/paths.ts'
@@ -52,10 +57,8 @@ function checkNameOf(base: string, { path }: Application): string {
   return checkNameFrom(stem)
 }
 
-export function relativeSource(folder: string, source: SourceConfig): SourceConfig {
-  if ('path' in source) return { ...source, path: pathFrom(folder, source.path) }
-  return { ...source, chart: pathFrom(folder, source.chart), values: source.values.map((one) => pathFrom(folder, one)) }
-}
+export const relativeSource = (folder: string, source: SourceConfig): SourceConfig =>
+  withConvertedPaths(source, (path) => pathFrom(folder, path))
 
 function otherApplicationNotes([chosen, ...others]: readonly Application[]): readonly string[] {
   const paths = unique(others.map(({ path }) => path)).filter((path) => path !== chosen!.path)

@@ -61,6 +61,12 @@ export function sourcesOf(
   return (type === 'manifests' ? plainPathsOf(files, application, all) : [path]).map((one) => ({ path: one }))
 }
 
+/** The same entry, with each path passed through `convert`. */
+export function withConvertedPaths(source: SourceConfig, convert: (path: string) => string): SourceConfig {
+  if ('path' in source) return { ...source, path: convert(source.path) }
+  return { ...source, chart: convert(source.chart), values: source.values.map(convert) }
+}
+
 /** The name of a Check for a path without its extension. */
 export const checkNameFrom = (stem: string): string =>
   stem

@@ -2,7 +2,7 @@
  * Generates a first Check for an application. It writes the inferred model of the application, and runs the Check,
  * so that it can leave out the parts with which the Check would be undecided.
  */
-import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import { unique } from '../../std/lists.ts'
 import { joinWords } from '../../std/sentences.ts'
 import { inferModel } from '../app-model/infer-model.ts'
@@ -21,7 +21,7 @@ import { readCheckFile } from '../specs/file/read-check.ts'
 import { inputSource } from '../specs/inputs/input-source.ts'
 import { inputsFor, type LoadedInputs } from '../specs/inputs/inputs.ts'
 import { runCheck } from '../specs/run-check.ts'
-import { type StarterCheck, starterCheckText } from './template.ts'
+import { isRestartable, type StarterCheck, starterCheckText } from './template.ts'
 
 export interface StarterRequest {
   readonly files: FileTree
@@ -59,14 +59,22 @@ const QUICK_RUNS = 16
 const manifestOf = ({ file }: StarterRequest, check: StarterCheck): Manifest =>
   readManifests(starterCheckText(check), file).manifests[0]!
 
-function inputsOf(request: StarterRequest, check: StarterCheck): LoadedInputs {
-  const manifest = manifestOf(request, check)
+const emptyCheckOf = ({ name, sources }: StarterRequest): StarterCheck => ({
+  name,
+  sources,
+  targets: [],
+  restarted: [],
+  rules: [],
+  images: [],
+  faults: [],
+})
+
+/** Loads `sources` as the Check will. */
+export function inputsOfStarter(request: StarterRequest): LoadedInputs {
+  const manifest = manifestOf(request, emptyCheckOf(request))
   const source = inputSource(request.files, manifest, [], { config: request.environment.config })
   return inputsFor(readCheckFile(manifest.object).check!, source)
 }
-
-const isRestartable = ({ object }: Workload): boolean =>
-  !jsonAtPath(object, 'spec', 'paused') && jsonAtPath(object, 'spec', 'updateStrategy', 'type') !== 'OnDelete'
 
 /** A rule that only asks for a stand-in, or only keeps the model of an image, changes nothing. */
 function imagesOf(
@@ -120,9 +128,9 @@ function whyUndecided({ expectations }: CheckResult): string | undefined {
 }
 
 export function generateStarter(request: StarterRequest): Starter {
-  const { name, sources, environment, builtImages } = request
-  const empty: StarterCheck = { name, sources, targets: [], restarted: [], rules: [], images: [], faults: [] }
-  const inputs = inputsOf(request, empty)
+  const { environment, builtImages } = request
+  const empty = emptyCheckOf(request)
+  const inputs = inputsOfStarter(request)
   const model = inferModel({ inputs, environment, builtImages, seed: SEED })
   const modelNotes = model.notes
   const whyCheckIsUndecided = (check: StarterCheck): string | undefined => {

@@ -75,7 +75,11 @@ function sourceLine({ source: { name, url, rate, ...others } }: Target): string 
 const trafficSection = ({ targets }: StarterCheck): Lines =>
   section(targets, 'traffic: # Set your own paths and rates.', ...targets.map(sourceLine))
 
-function restartCommand([namespace, workloads]: readonly [string, readonly Workload[]]): string {
+/** Whether `kubectl rollout restart` replaces its Pods. */
+export const isRestartable = ({ object }: Workload): boolean =>
+  !jsonAtPath(object, 'spec', 'paused') && jsonAtPath(object, 'spec', 'updateStrategy', 'type') !== 'OnDelete'
+
+export function restartCommand([namespace, workloads]: readonly [string, readonly Workload[]]): string {
   const names = workloads.map(({ kind, name }) => `${kind.toLowerCase()}/${name}`)
   const words = [...names, ...(namespace === 'default' ? [] : ['-n', namespace])].map(shellWord)
   const command = `kubectl rollout restart ${words.join(' ')}`
@@ -98,7 +102,7 @@ const faultsSection = ({ faults }: StarterCheck): Lines =>
   )
 
 /** A workload such as a database, which cannot simply get a second replica, and so has a gap when its Pod is replaced. */
-const isSingleInstance = ({ kind, replicas, spec, object }: Workload, url: string): boolean =>
+export const isSingleInstance = ({ kind, replicas, spec, object }: Workload, url: string): boolean =>
   replicas === 1 &&
   kind !== 'DaemonSet' &&
   (kind === 'StatefulSet' ||
@@ -122,6 +126,12 @@ const BUDGET_EXPECTATION: Lines = [
   '  because: a PodDisruptionBudget that allows no eviction blocks every drain',
 ]
 
+/** `spec` has the lines below `spec:`, without their indentation. */
+export function checkText(name: string, spec: Lines): string {
+  const header = ['apiVersion: kubefold/v1', 'kind: Check', `metadata: {name: ${yamlScalar(name)}}`, 'spec:']
+  return `${[...header, ...spec.map((line) => `  ${line}`)].join('\n')}\n`
+}
+
 export function starterCheckText(check: StarterCheck): string {
   const spec = [
     'manifests:',
@@ -135,6 +145,5 @@ export function starterCheckText(check: StarterCheck): string {
     '- eventually: ready',
     ...(check.hasBudget ? BUDGET_EXPECTATION : []),
   ]
-  const header = ['apiVersion: kubefold/v1', 'kind: Check', `metadata: {name: ${yamlScalar(check.name)}}`, 'spec:']
-  return `${[...header, ...spec.map((line) => `  ${line}`)].join('\n')}\n`
+  return checkText(check.name, spec)
 }

@@ -1,0 +1,177 @@
+/**
+ * Writes a Check about one Service, for the lesson "Your own application". The Check says that the Service answers through one fault and
+ * a release.
+ *
+ * It is smaller than the Check of `kubefold init --check`, because a learner must be able to read it, and because a browser searches all
+ * of its cases. So it sends no traffic, and its faults start before the release.
+ */
+import { selectorOfLabels, selectorText } from '../../api/selector.ts'
+import type { Service } from '../../api/types.generated.ts'
+import { withoutTagAndDigest } from '../../images/registry/image-reference.ts'
+import { type Bilingual, bilingual } from '../../std/bilingual.ts'
+import { formatDuration } from '../../std/duration.ts'
+import { doubleQuotedYaml, yamlScalar } from '../../std/flow-yaml.ts'
+import { unique } from '../../std/lists.ts'
+import { serviceBackends } from '../deploy/calls/resolve.ts'
+import type { SourceConfig } from '../model/config.ts'
+import { indexManifests } from '../model/inventory.ts'
+import type { Manifest } from '../model/manifest.ts'
+import { ORDINARY_PROGRAM } from '../model/ordinary-program.ts'
+import { type DecodedManifest, hasRollouts, type Workload } from '../model/workload.ts'
+import { checkPreparer, type GeneratedCheckOptions } from '../specs/generated-checks.ts'
+import { hostOf, schemeOf, servedPortsOf, urlOf } from '../specs/programs/calls/addresses.ts'
+import { membersOf } from '../specs/programs/calls/members.ts'
+import { probePathsOf } from '../specs/programs/calls/request-paths.ts'
+import { answersUsers } from '../specs/programs/calls/route-tests.ts'
+import { checkText, isRestartable, isSingleInstance, restartCommand, sourceEntry } from './template.ts'
+
+type Language = keyof Bilingual
+
+/** A Service with the workloads that it selects. There is at least one. */
+export interface ServedService {
+  readonly service: DecodedManifest<Service>
+  readonly workloads: readonly Workload[]
+}
+
+/** The Services that have a port, and select a Deployment, a StatefulSet or a DaemonSet of the same manifests. */
+export function servedServicesOf(manifests: readonly Manifest[]): readonly ServedService[] {
+  const index = indexManifests(manifests)
+  return index
+    .all<Service>('Service')
+    .filter(({ object }) => object.spec?.ports?.length)
+    .map((service) => ({ service, workloads: serviceBackends(service, [index]).filter(hasRollouts) }))
+    .filter(({ workloads }) => workloads.length > 0)
+}
+
+/** What the Check has to say about a Service, and only a deployment of the manifests shows. */
+interface Observed {
+  readonly url: string
+  /** The repositories of the Service's images that run as stand-ins, and of those that kubefold models. */
+  readonly unknownImages: readonly string[]
+  readonly modelledImages: readonly string[]
+}
+
+/** Manifests that do not start still get a Check, whose first run says what is wrong. */
+function observe(options: GeneratedCheckOptions, { service, workloads }: ServedService): Observed {
+  const host = hostOf(service)
+  const urlAt = (port: number, path: string): string => urlOf(schemeOf(service.object, port), host, port, path)
+  const firstUrl = urlAt(service.object.spec.ports![0]!.port, '/')
+  const prepared = checkPreparer(options)({ expect: [{ always: 'true' }] })
+  if ('errors' in prepared) return { url: firstUrl, unknownImages: [], modelledImages: [] }
+
+  const { world, images } = prepared.deployed
+  const servers = workloads
+    .flatMap((workload) => membersOf(workload, images, options.environment.config.images))
+    .filter(({ isFirst }) => isFirst)
+  const ports = servedPortsOf(world, workloads[0]!)
+    .filter((served) => served.service.metadata.name === service.name)
+    .map(({ port }) => port)
+  // A modelled server may have nothing at `/`. A bare connection is the last resort.
+  const paths = unique(['/', ...servers.flatMap(probePathsOf)])
+  const urls = [
+    ...ports.flatMap((port) => paths.map((path) => urlAt(port, path))),
+    ...ports.map((port) => `${host}:${port}`),
+  ]
+  const undescribed = servers.filter(({ rule }) => !rule)
+  const imagesWith = (isStandIn: boolean): readonly string[] =>
+    unique(undescribed.filter((one) => one.isStandIn === isStandIn).map(({ spec }) => withoutTagAndDigest(spec.image!)))
+  return {
+    url: urls.find((url) => answersUsers(world, { name: service.name, url, rate: 1 })) ?? firstUrl,
+    unknownImages: imagesWith(true),
+    modelledImages: imagesWith(false),
+  }
+}
+
+const COMMENTS = {
+  unknownImages: bilingual(
+    '# kubefold cannot run your image. Correct the time that it takes to start.',
+    '# kubefold 无法运行你的镜像。请把启动时间改成实际值。',
+  ),
+  modelledImages: bilingual(
+    '# To try a slower program, remove the "# " on the next line.',
+    '# 要尝试启动较慢的程序，请删除下一行开头的“# ”。',
+  ),
+  faults: bilingual('# One fault, in the first five seconds.', '# 在前 5 秒内注入一个故障。'),
+  steps: bilingual('# Then a release replaces every Pod.', '# 随后，一次发布会替换所有 Pod。'),
+  onePod: bilingual(
+    '# It cannot simply get a second Pod, so it only has to recover.',
+    '# 它不能简单地增加第二个 Pod，所以只要求它能够恢复。',
+  ),
+}
+
+function imageLines({ unknownImages, modelledImages }: Observed, language: Language): readonly string[] {
+  const rule = (image: string, startup: string): string => `{match: ${doubleQuotedYaml(image)}, startup: ${startup}}`
+  const assumed = unknownImages.map((image) => `- ${rule(image, formatDuration(ORDINARY_PROGRAM.startup))}`)
+  if (assumed.length > 0) return [COMMENTS.unknownImages[language], 'images:', ...assumed]
+  const slower = modelledImages.map((image) => rule(image, '10s'))
+  return slower.length > 0 ? [COMMENTS.modelledImages[language], `# images: [${slower.join(', ')}]`] : []
+}
+
+function expectationLines({ service, workloads }: ServedService, url: string, language: Language): readonly string[] {
+  const { name } = service
+  const nameLine = (english: string, chinese: string): string =>
+    `- name: ${yamlScalar(bilingual(english, chinese)[language])}`
+  const answers = `answers(${celString(url)})`
+  const pods = `pods.labelled(${celString(selectorText(selectorOfLabels(service.object.spec.selector!)))})`
+  const finishes = [nameLine('The release finishes', '发布能够完成'), '  eventually: rolledOut()']
+  if (workloads.every((workload) => isSingleInstance(workload, url)))
+    return [
+      COMMENTS.onePod[language],
+      nameLine(`${name} is back within five minutes`, `${name} 在五分钟内恢复`),
+      `  when: ${doubleQuotedYaml(`!${answers}`)}`,
+      `  then: ${conditionYaml(answers)}`,
+      '  within: 5m',
+      ...finishes,
+    ]
+  return [
+    nameLine(`${name} always answers`, `${name} 始终有响应`),
+    `  always: ${conditionYaml(answers)}`,
+    nameLine('At least one Pod is ready', '至少有一个 Pod 就绪'),
+    `  always: ${conditionYaml(`${pods}.ready().size() >= 1`)}`,
+    ...finishes,
+  ]
+}
+
+/** Names and paths come from the learner's files, and may contain anything. */
+const celString = (text: string): string => `'${JSON.stringify(text).slice(1, -1).replaceAll("'", "\\'")}'`
+
+/** Without quotes where YAML needs none, because that is easier to read. */
+const conditionYaml = (condition: string): string => (/: | #/.test(condition) ? doubleQuotedYaml(condition) : condition)
+
+export interface ServiceCheckRequest extends GeneratedCheckOptions {
+  /** The entries that load `inputs`. Their paths are relative to the Check. */
+  readonly sources: readonly SourceConfig[]
+  readonly served: ServedService
+  /** The language of the comments, and of the names of the expectations. */
+  readonly language: Language
+}
+
+export function serviceCheckText(request: ServiceCheckRequest): string {
+  const { sources, served, language } = request
+  const observed = observe(request, served)
+  const restarted = served.workloads.filter(isRestartable)
+  const release = [
+    COMMENTS.steps[language],
+    'steps:',
+    '- name: release',
+    '  after: 10s',
+    `  run: ${restartCommand([served.service.namespace, restarted])}`,
+  ]
+  // A drain leaves the Pods of a DaemonSet alone.
+  const isDrainable = served.workloads.some(({ kind }) => kind !== 'DaemonSet')
+  const spec = [
+    'manifests:',
+    ...sources.map((source) => `- ${sourceEntry(source)}`),
+    ...imageLines(observed, language),
+    COMMENTS.faults[language],
+    'duration: 5s',
+    'faults:',
+    `  kinds: [${isDrainable ? 'PodDeletion, NodeDrain' : 'PodDeletion'}]`,
+    '  durations: [5s]',
+    '  search: exhaustive',
+    ...(restarted.length > 0 ? release : []),
+    'expect:',
+    ...expectationLines(served, observed.url, language),
+  ]
+  return checkText(served.service.name, spec)
+}
