@@ -105,7 +105,8 @@ function checkWithoutGuards(written: unknown): string {
   return formatYaml({ ...check, spec: { ...check.spec, expect: jsonListAt(check.spec, 'expect').slice(0, 1) } })
 }
 
-function budgetOf(check: CheckFile): AttackBudget {
+/** The Check must have `faults`. */
+export function budgetOf(check: CheckFile): AttackBudget {
   const { max, minInterval, maxDuration, durations = [Math.min(seconds(1), maxDuration), maxDuration] } = check.faults!
   const kinds = check.faults!.kinds.map((kind) => {
     const { description, chinese } = FAULT_DEFINITIONS[kind]

@@ -94,10 +94,15 @@ export function isRepair(value: unknown): value is Files {
 }
 
 /** A repair replaces only editable files, so it can neither change the Check nor add a Config. */
-export function untitledSource({ files, editable }: PromiseFiles, repair: Files): CheckSource {
+export function repairedFiles({ files, editable }: PromiseFiles, repair: Files): Files {
   const edited = editable.map((name) => [name, getOwn(repair, name) ?? files[name]!])
-  return { files: { ...files, ...Object.fromEntries(edited) }, path: CHECK_FILE }
+  return { ...files, ...Object.fromEntries(edited) }
 }
+
+export const untitledSource = (task: PromiseFiles, repair: Files): CheckSource => ({
+  files: repairedFiles(task, repair),
+  path: CHECK_FILE,
+})
 
 export const repairedSource = (task: PromiseTask, repair: Files): CheckSource => ({
   ...untitledSource(task, repair),

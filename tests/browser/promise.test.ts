@@ -120,7 +120,7 @@ test('a promise is broken, a repair that never starts is played, and then the sa
   expect(await overflow()).toEqual([0, 0])
   expect(await seriousViolations(page)).toEqual([])
   await press('Undo')
-  await shows('You can attack your repair too')
+  await shows('You can attack it by hand too')
   await page.goto(new URL('/skills/', page.url()).href)
   await page.getByText(/Promises\s1\/1/).waitFor()
   expect(complaints).toEqual([])

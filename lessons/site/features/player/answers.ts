@@ -27,7 +27,7 @@ import { type ConditionError, conditionErrorOf } from '../conditions/errors.ts'
 import { conditionNamesOf } from '../conditions/names.ts'
 import { type AttackedRun, attackedRunOf } from './attacked-run.ts'
 import { conditionTrack } from './condition-track.ts'
-import { failedRunOf, type Rematch, rematchOf } from './repair-runs.ts'
+import { cureOf, failedRunOf, type Rematch, rematchOf } from './repair-runs.ts'
 import { runLines } from './terminal.ts'
 
 /** What determines a run. */
@@ -158,6 +158,8 @@ export const ANSWERS = {
   attack: ({ playback }: Played, period: Millis): AttackedRun => attackedRunOf(playback(), period),
 
   failedRun: failedRunOf,
+
+  cure: cureOf,
 
   rematch: (played: Played, repaired: CheckSource): Rematch | undefined =>
     rematchOf(played, validSubject({ source: repaired, plan: played.plan }).source),

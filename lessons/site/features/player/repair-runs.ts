@@ -1,7 +1,7 @@
 /** The runs that show what a learner's repair has done, where the search on that repair has no counterexample to play. */
 import { isOnlyNodes } from '#engine/check/deploy/cluster/deploy.ts'
 import { isError } from '#engine/check/model/finding.ts'
-import type { RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
+import type { Cure, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
 import type { CheckSource, PlannedFault, RunPlan } from '#engine/check/model/run-plan.ts'
 import { environmentOfCheck } from '#engine/check/specs/check-options.ts'
 import { readCheckFile } from '#engine/check/specs/file/read-check.ts'
@@ -143,10 +143,21 @@ function foundPlan({ options, plan }: OpenedSource): RunPlan {
 }
 
 /** Takes the given plan if it breaks the source, and otherwise the one that the search finds. Undefined if neither does. */
+function breakingAttackOf(opened: OpenedSource): { readonly plan: RunPlan; readonly playback: Playback } | undefined {
+  const attackWith = (plan: RunPlan) => {
+    const playback = playPlan(opened.source, plan, opened.host)
+    return 'findings' in playback || !brokenPropertyOf(playback.untried) ? undefined : { plan, playback }
+  }
+  return attackWith(opened.plan) ?? attackWith(foundPlan(opened))
+}
+
 export function rematchOf(opened: OpenedSource, repaired: CheckSource): Rematch | undefined {
   const { source, host } = opened
-  const ownRun = brokenRunOf(source, opened.plan, host)
-  const plan = ownRun ? opened.plan : foundPlan(opened)
-  const before = ownRun ?? brokenRunOf(source, plan, host)
-  return before && { before, faults: aimedAt(repaired, retargetPlan(source, plan, repaired, host), host) }
+  const attack = breakingAttackOf(opened)
+  if (!attack) return undefined
+  const faults = aimedAt(repaired, retargetPlan(source, attack.plan, repaired, host), host)
+  return { before: attack.playback.untried, faults }
 }
+
+/** The change that kubefold suggests against the attack that breaks the source. */
+export const cureOf = (opened: OpenedSource): Cure | undefined => breakingAttackOf(opened)?.playback.run.cure

@@ -3,6 +3,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { Attack, type AttackProps } from './Attack.tsx'
 import { Counterexample } from './Counterexample.tsx'
+import { Kept } from './Kept.tsx'
 import { PROMISE_STRINGS } from './strings.ts'
 import { headingOfTrial, useTrial } from './trial.tsx'
 
@@ -41,15 +42,22 @@ export function Contest({ turn, setTurn, next, ...attack }: ContestProps): JSX.E
   }
   const start = isSearch ? search : (): void => setTurn('search')
   if (found) return <Counterexample setting={setting} playback={found} actions={next} />
+  // The manifests of an author's promise always break. A learner's own may hold, or give no verdict.
+  const unbroken = isSearch && !isRunning ? trial.result : undefined
+  if (unbroken && trial.verdict === 'kept') return <Kept setting={setting} bound={unbroken.bound!} />
   return (
     <Attack
       {...attack}
       heading={isSearch ? headingOfTrial(trial, setting.language) : undefined}
       actionsWhenBroken={isRunning ? undefined : next}
       actions={
-        <button type="button" class="main" onClick={isRunning ? stop : start}>
-          {isRunning ? strings.stop : strings.stages.search}
-        </button>
+        unbroken ? (
+          next
+        ) : (
+          <button type="button" class="main" onClick={isRunning ? stop : start}>
+            {isRunning ? strings.stop : strings.stages.search}
+          </button>
+        )
       }
     />
   )

@@ -19,18 +19,20 @@ import { PROMISE_STRINGS } from './strings.ts'
 interface KeptProps {
   /** The promise, with the learner's repaired manifests in place of the original ones. */
   readonly setting: Setting
-  readonly askRematch: () => Promise<Rematch | undefined>
+  /** Absent if nothing has been repaired. */
+  readonly askRematch?: () => Promise<Rematch | undefined>
   /** How many runs the search has tried on the repair. */
   readonly bound: Bound
-  readonly actions: ComponentChildren
+  readonly editAction?: ComponentChildren
 }
 
 const NO_FAULTS: readonly PlannedFault[] = []
 
-export function Kept({ setting, askRematch, bound, actions }: KeptProps): JSX.Element {
+export function Kept({ setting, askRematch, bound, editAction }: KeptProps): JSX.Element {
   const { language, budget, panes = [] } = setting
   const strings = PROMISE_STRINGS[language]
-  const answer = useAnswer(askRematch, [])
+  const answer = useAnswer(async () => askRematch?.(), [])
+  const actions = [editAction, setting.sideAction, setting.finalAction]
   const [own, setFaults] = useState<readonly PlannedFault[]>()
   const rematch = own ? undefined : answer.value
   const faults = own ?? rematch?.faults ?? NO_FAULTS

@@ -19,9 +19,8 @@ import { type PromiseTask, repairedSource } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
 import { lazyComponent } from '../../ui/lazy-component.tsx'
 import { useConnection } from '../player/connection.ts'
-import { playableFaults } from './budget.ts'
-import { Contest } from './Contest.tsx'
-import { filesPane, textPanes } from './panes.tsx'
+import { ContestStage } from './ContestStage.tsx'
+import { filesPane } from './panes.tsx'
 import { RepairStage } from './RepairStage.tsx'
 import { Surface } from './Surface.tsx'
 import type { Setting, StageProps } from './setting.ts'
@@ -35,27 +34,6 @@ interface PromiseRoomProps {
 }
 
 const WriteStage = lazyComponent(async () => (await import('./WriteStage.tsx')).WriteStage)
-
-function ContestStage({ task, setting, work, change, goTo }: StageProps): JSX.Element {
-  const strings = PROMISE_STRINGS[setting.language]
-  const turn = work.stage === 'search' ? 'search' : 'attack'
-  const played = useMemo(() => playableFaults(work.faults, task.budget), [work.faults])
-  const hint = turn === 'attack' ? task.attackHint?.[setting.language] : undefined
-  return (
-    <Contest
-      setting={{ ...setting, panes: [...textPanes(strings.hint, hint), ...setting.panes!] }}
-      turn={turn}
-      setTurn={goTo}
-      faults={played}
-      setFaults={(faults) => change({ faults })}
-      next={
-        <button type="button" class="main" onClick={() => goTo('repair')}>
-          {strings.stages.repair}
-        </button>
-      }
-    />
-  )
-}
 
 const VIEWS = { write: WriteStage, attack: ContestStage, search: ContestStage, repair: RepairStage } as const
 

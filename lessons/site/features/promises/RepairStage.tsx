@@ -2,13 +2,15 @@
 
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { isRepair, repairedSource } from '#exercises/promises/task.ts'
+import { isRepair, repairedFiles } from '#exercises/promises/task.ts'
 import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { lazyComponent } from '../../ui/lazy-component.tsx'
+import type { Subject } from '../player/answers.ts'
 import { FileListing } from '../player/parts.tsx'
 import { playableFaults } from './budget.ts'
+import { CureHint } from './CureHint.tsx'
 import { FailedRepair, useFailure } from './FailedRepair.tsx'
 import { hintsOfCard } from './hints.tsx'
 import { Kept } from './Kept.tsx'
@@ -20,8 +22,10 @@ import { hasOutdatedFiles } from './work.ts'
 
 const FilesEditor = lazyComponent(async () => (await import('../files/FilesEditor.tsx')).FilesEditor)
 
-/** The solution comes with the last hint. */
-function hintsOf({ task: { hints, solution }, setting: { language } }: StageProps): readonly ComponentChildren[] {
+/** The solution comes with the last hint. A learner's own promise has neither, so its one hint is the fix that kubefold finds. */
+function hintsOf({ task: { hints, solution }, setting, lastFailure }: EditingProps): readonly ComponentChildren[] {
+  const { language } = setting
+  if (Object.keys(solution).length === 0) return [<CureHint key="cure" setting={setting} failure={lastFailure} />]
   const listings = Object.entries(solution).map(([name, text]) => (
     <FileListing key={name} title={PROMISE_STRINGS[language].solution(name)} text={text} />
   ))
@@ -33,6 +37,8 @@ interface EditingProps extends StageProps {
   readonly trial: Trial
   /** The learner has seen a run in which these files fail. */
   readonly hasFailed: boolean
+  /** The latest run that failed, which may belong to earlier files. */
+  readonly lastFailure: Subject
   readonly onTest: () => void
   readonly onEdit: () => void
 }
@@ -48,7 +54,7 @@ function Editing(props: EditingProps): JSX.Element {
   }
   const isTooLong = !isRepair(work.files)
   const test = (): void => void (trial.isRunning || isTooLong || onTest())
-  const files = applicationFiles(source.files)
+  const files = applicationFiles(task, source.files)
   const obstacle = hasFailed ? undefined : obstacleOf(trial)
   const cited = obstacle && obstacle.file in files ? { ...obstacle, message: findingText(obstacle) } : undefined
   const intro = hasOutdatedFiles(work) ? strings.outdated : prose(strings.repairIntro(task.budget))
@@ -67,14 +73,17 @@ function Editing(props: EditingProps): JSX.Element {
       }
       {...hintsOfCard(hintsOf(props), work.hints, (hints) => change({ hints }), strings)}
       actions={
-        <button
-          type="button"
-          class="main"
-          aria-disabled={isTooLong}
-          onClick={trial.isRunning ? trial.search.stop : test}
-        >
-          {trial.isRunning ? strings.stop : strings.testRepair}
-        </button>
+        <>
+          {setting.sideAction}
+          <button
+            type="button"
+            class="main"
+            aria-disabled={isTooLong}
+            onClick={trial.isRunning ? trial.search.stop : test}
+          >
+            {trial.isRunning ? strings.stop : strings.testRepair}
+          </button>
+        </>
       }
     >
       <div class="promise-editor">
@@ -87,11 +96,17 @@ function Editing(props: EditingProps): JSX.Element {
 export function RepairStage(props: StageProps): JSX.Element {
   const { task, work, change } = props
   const strings = PROMISE_STRINGS[props.setting.language]
-  const source = repairedSource(task, work.files)
+  const source = { ...props.setting.source, files: repairedFiles(task, work.files) }
   const setting = { ...props.setting, source, panes: [filesPane(strings.files, task, source.files)] }
   const trial = useTrial(source, `${task.name}/repair`)
   const { verdict, result, search } = trial
   const { failure, isPending } = useFailure(setting, trial)
+  const attack = {
+    source: props.setting.source,
+    plan: { seed: SEED, faults: playableFaults(work.faults, task.budget) },
+  }
+  const [lastFailure, setLastFailure] = useState<Subject>(attack)
+  useEffect(() => failure && setLastFailure({ source: failure.source ?? source, plan: failure.plan }), [failure])
   const [isEditing, setEditing] = useState(false)
   useEffect(() => {
     // The stored search of an attempt that has been erased must not count.
@@ -111,13 +126,12 @@ export function RepairStage(props: StageProps): JSX.Element {
   )
   const isChanged = Object.entries(work.files).some(([path, text]) => text.trimEnd() !== task.files[path]?.trimEnd())
   if (!isEditing && failure) return <FailedRepair {...{ setting, trial, failure, isChanged, actions }} />
-  const attack = {
-    source: props.setting.source,
-    plan: { seed: SEED, faults: playableFaults(work.faults, task.budget) },
-  }
   const askRematch = () => setting.connection.about(attack)('rematch', source)
-  if (!isEditing && verdict === 'kept') return <Kept {...{ setting, askRematch, actions }} bound={result!.bound!} />
+  if (!isEditing && verdict === 'kept')
+    return <Kept {...{ setting, askRematch }} editAction={actions} bound={result!.bound!} />
   // The test goes on until it is known whether there is a run to play.
   const shown = isPending ? { ...trial, verdict: undefined, isRunning: true } : trial
-  return <Editing {...props} {...{ setting, onTest, onEdit }} trial={shown} hasFailed={failure !== undefined} />
+  return (
+    <Editing {...props} {...{ setting, lastFailure, onTest, onEdit }} trial={shown} hasFailed={failure !== undefined} />
+  )
 }

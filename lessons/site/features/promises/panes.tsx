@@ -9,12 +9,18 @@ export const textPanes = (title: string, ...texts: readonly (string | undefined)
     ? [{ id: title, title, render: () => texts.map((text) => text && <p key={text}>{prose(text)}</p>) }]
     : []
 
-/** Leaves out the Check and its Config. */
-export const applicationFiles = ({ [CHECK_FILE]: _check, 'kubefold.yaml': _config, ...files }: Files): Files => files
+/** An author's Check and Config, which would give the guards away. */
+const HIDDEN_FILES = [CHECK_FILE, 'kubefold.yaml']
+
+export const applicationFiles = ({ editable }: PromiseTask, files: Files): Files =>
+  Object.fromEntries(Object.entries(files).filter(([path]) => editable.includes(path) || !HIDDEN_FILES.includes(path)))
 
 /** The Check is shown without its guards, and only to a reader who has learned CEL. */
-export function filesPane(title: string, { shownCheck }: PromiseTask, files: Files): Pane {
-  const shown = Object.entries({ ...applicationFiles(files), [CHECK_FILE]: shownCheck })
+export function filesPane(title: string, task: PromiseTask, files: Files): Pane {
+  const shown = Object.entries({
+    ...applicationFiles(task, files),
+    ...(task.shownCheck && { [CHECK_FILE]: task.shownCheck }),
+  })
   return {
     id: title,
     title,

@@ -1,4 +1,5 @@
 /** What the views of a promise share. */
+import type { ComponentChildren } from 'preact'
 import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import type { AttackBudget, PromiseChart, PromiseTask } from '#exercises/promises/task.ts'
@@ -15,6 +16,10 @@ export interface Setting extends Pick<CardProps, 'language' | 'title' | 'panes' 
   readonly isDormant?: boolean
   /** The reader has learned CEL. */
   readonly showsConditions?: boolean
+  /** A further button beside the editor, and after the promise is kept. */
+  readonly sideAction?: ComponentChildren
+  /** The main button after the promise is kept. */
+  readonly finalAction?: ComponentChildren
 }
 
 export interface StageProps {

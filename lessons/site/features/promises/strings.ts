@@ -94,7 +94,7 @@ const EN = {
   crashed: 'The search failed. If this computer is offline or short of memory, fix that and try again.',
   kept: 'Promise kept',
   scope: (count: number, budget: AttackBudget) =>
-    `The search tried ${counted(count, 'case')} with ${boundText(budget).en}, and could not break it. You can attack your repair too.`,
+    `The search tried ${counted(count, 'case')} with ${boundText(budget).en}, and could not break it. You can attack it by hand too.`,
   rematch: (count: number) =>
     `The search tried ${counted(count, 'case')}, and could not break your repair. Now watch the attack that broke the promise before.`,
   sameAttack: 'The same attack again',
@@ -117,6 +117,12 @@ const EN = {
   originals: 'Original files',
   hintsLeft: (count: number) => `${counted(count, 'hint')} left`,
   hint: 'Hint',
+  cure: {
+    searching: 'kubefold is trying fixes…',
+    tried: 'With this change, the run that failed last passes:',
+    untried: 'This may help, but kubefold has not confirmed it:',
+    none: 'kubefold has no fix to suggest. Test the repair, and read what the result says.',
+  },
   writeIntro: {
     always:
       'Write a condition that is true whenever the promise is kept. We test it twice: it must catch the flaw in the manifests under More, and accept a repaired version.',
@@ -225,7 +231,7 @@ const ZH_CN: typeof EN = {
   crashed: '搜索失败。如果这台计算机已离线或内存不足，请解决后重试。',
   kept: '承诺守住了',
   scope: (count, budget) =>
-    `搜索尝试了 ${count} 种情况（${boundText(budget)['zh-cn']}），都没能打破承诺。你也可以亲手攻击修复后的集群。`,
+    `搜索尝试了 ${count} 种情况（${boundText(budget)['zh-cn']}），都没能打破承诺。你也可以亲手攻击它。`,
   rematch: (count) => `搜索尝试了 ${count} 种情况，承诺都守住了。现在重演之前打破承诺的那次攻击。`,
   sameAttack: '重演同一次攻击',
   heldThisTime: '这次承诺守住了。按“撤销”可以换一种攻击试试。',
@@ -246,6 +252,12 @@ const ZH_CN: typeof EN = {
   originals: '原始文件',
   hintsLeft: (count) => `还剩 ${count} 条提示`,
   hint: '提示',
+  cure: {
+    searching: 'kubefold 正在尝试修复方法……',
+    tried: '做了以下修改之后，上次失败的那次运行能够通过：',
+    untried: '以下修改也许有用，但 kubefold 尚未验证：',
+    none: 'kubefold 没有可建议的修复方法。请测试修复，并阅读结果中的说明。',
+  },
   writeIntro: {
     always:
       '写一个条件：只要承诺成立，它就为真。我们会测试两次：它必须能发现“更多”中那些清单的缺陷，并且接受修复后的版本。',

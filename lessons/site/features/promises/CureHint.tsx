@@ -1,0 +1,28 @@
+/** The hint for a promise without an author: the change that kubefold finds for a run that failed. It is computed when it is shown. */
+import type { JSX } from 'preact'
+import { prose } from '#shared/markup.ts'
+import type { Subject } from '../player/answers.ts'
+import { useAnswer } from '../player/connection.ts'
+import { Listing } from '../player/parts.tsx'
+import type { Setting } from './setting.ts'
+import { PROMISE_STRINGS } from './strings.ts'
+
+interface CureHintProps {
+  readonly setting: Setting
+  readonly failure: Subject
+}
+
+export function CureHint({ setting: { connection, language }, failure }: CureHintProps): JSX.Element {
+  const strings = PROMISE_STRINGS[language].cure
+  const { value: cure, isPending } = useAnswer(() => connection.about(failure)('cure'), [failure])
+  if (isPending) return <p>{strings.searching}</p>
+  if (!cure) return <p>{strings.none}</p>
+  return (
+    <>
+      <p>
+        {cure.isTried ? strings.tried : strings.untried} {prose(cure.sentence[language])}
+      </p>
+      {cure.diff && <Listing>{cure.diff.join('\n')}</Listing>}
+    </>
+  )
+}
