@@ -18,6 +18,8 @@ export interface OfferedPromise {
   readonly name: string
   /** Once it has been shown, the game stays mounted. */
   readonly render: () => ComponentChildren
+  /** Set for a promise about the learner's own files. It takes the files that are dropped on the page, in place of the cluster. */
+  readonly onDrop?: (items: readonly (FileSystemEntry | File)[]) => void
 }
 
 export interface OpenDump {
@@ -72,6 +74,8 @@ export interface UiState {
   /** Whether the terminal has the room of the upper pane. Until the reader or a command chooses, the page decides. */
   readonly isFolded?: boolean | undefined
   readonly promise?: OfferedPromise
+  /** Files that were dropped for the promise, until it has taken them. */
+  readonly filesForPromise?: readonly (FileSystemEntry | File)[] | undefined
   /** Undefined until the promise is first shown. */
   readonly isPromiseShown?: boolean
   /** The file that the editor shows until the user selects another. */

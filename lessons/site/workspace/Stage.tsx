@@ -151,7 +151,7 @@ function Notices({ strings, language, kind, name }: SectionProps): JSX.Element {
         <FileOffer strings={strings} />
         <FileDrop
           strings={strings}
-          isRefused={kind === 'strict-exam' || isPromiseShown}
+          isRefused={kind === 'strict-exam'}
           Notice={kind === 'playground' ? DumpOffer : undefined}
         />
         <FetchNotice strings={strings} />

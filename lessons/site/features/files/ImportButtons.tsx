@@ -4,7 +4,14 @@ import { setDroppedFiles } from '../../session/state.ts'
 import { DownloadButton } from './DownloadButton.tsx'
 import { fileStrings } from './strings.ts'
 
-function ImportButton({ label, isFolder }: { readonly label: string; readonly isFolder: boolean }) {
+interface ImportButtonProps {
+  readonly label: string
+  readonly isFolder: boolean
+  /** By default, the files are added to the cluster's home directory. */
+  readonly onChosen?: (files: readonly File[]) => void
+}
+
+export function ImportButton({ label, isFolder, onChosen = setDroppedFiles }: ImportButtonProps) {
   const input = useRef<HTMLInputElement>(null)
   const open = () => {
     input.current!.webkitdirectory = isFolder
@@ -12,7 +19,7 @@ function ImportButton({ label, isFolder }: { readonly label: string; readonly is
   }
   const add = () => {
     const files = [...input.current!.files!]
-    if (files.length > 0) setDroppedFiles(files)
+    if (files.length > 0) onChosen(files)
     // The same file can then be chosen again.
     input.current!.value = ''
   }

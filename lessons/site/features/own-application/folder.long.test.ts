@@ -1,4 +1,4 @@
-/** The folder that the lesson leaves for the download has a workflow, and that workflow's check passes with the built command. */
+/** What the lesson says of the template is true, and the downloaded folder passes its own workflow with the built command. */
 
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -6,46 +6,65 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
-import { readSources } from '#exercises/versions/disk.ts'
-import { loadScene } from '#exercises/versions/sources.ts'
-import { packagePaths } from '../../site/features/files/workflow-package.ts'
-import { exerciseWorld } from '../../site/session/worker/exercise.ts'
-import { fileIn, filesIn } from '../../site/session/worker/home.ts'
-import { commandOf, parseSteps, runStep } from '../../transcript.ts'
-import '#engine/parts/index.ts'
+import { judgePromise } from '#exercises/promises/judge.ts'
+import { packagePaths } from '../files/workflow-package.ts'
+import { downloadedFiles, templateFiles, WORKFLOW, WORKFLOW_PATH } from './folder.ts'
+import { offerFor, sourceFor } from './service.ts'
 
-const ROOT = join(import.meta.dirname, '../../..')
-const SCENE = 'lesson:beyond/your-own-application'
-const WORKFLOW = 'my-app/.github/workflows/kubefold.yml'
+const ROOT = join(import.meta.dirname, '../../../..')
+const lessonFile = (name) => readFileSync(join(ROOT, 'lessons/12-beyond/your-own-application', name), 'utf8')
+const TEMPLATE = lessonFile('scene/app.yaml')
+const REPAIRED = `${TEMPLATE}          lifecycle: { preStop: { sleep: { seconds: 5 } } }\n`
+const WITHOUT_PROBE = REPAIRED.replace(/ *readinessProbe:.*\n/, '')
 
-test('the downloaded folder passes the check of its own workflow', () => {
-  // These commands write no file, and take most of the time.
-  const steps = parseSteps(readFileSync(join(import.meta.dirname, 'en.mdx'), 'utf8')).filter(
-    (step) => !/^kube(ctl|fold) /.test(commandOf(step) ?? ''),
-  )
-  const world = steps.reduce(runStep, exerciseWorld(loadScene(SCENE, readSources(ROOT).get(SCENE)!)))
-  const paths = filesIn(world)
-  expect(paths.filter((path) => path.startsWith('.'))).toEqual([])
-  expect(paths.filter((path) => path.startsWith('my-app/'))).toEqual([
-    WORKFLOW,
-    'my-app/checks/release.yaml',
-    'my-app/deploy/app.yaml',
-  ])
+const sourceOf = (files, language = 'en') => sourceFor(files, offerFor(files).services[0], language)
 
-  expect(packagePaths({ [WORKFLOW]: fileIn(world, WORKFLOW)! })).toEqual(['my-app/kubefold-cli.tgz'])
+function withSlowProgram({ files, path }) {
+  return { path, files: { ...files, [path]: files[path].replace('# images:', 'images:') } }
+}
+
+test.each(['en', 'zh-cn'])('the lesson in %s shows the Check and the workflow that the learner gets', (language) => {
+  const { files, path } = sourceOf(templateFiles(TEMPLATE), language)
+  expect(lessonFile(`${language}.mdx`)).toContain(`\`\`\`yaml\n${files[path]}\`\`\``)
+  expect(lessonFile(`${language}.mdx`)).toContain(`\`\`\`yaml\n${WORKFLOW}\`\`\``)
+})
+
+test('the promise breaks and holds where the lesson says so', () => {
+  const verdictOf = (manifests, edit = (source) => source) =>
+    judgePromise(edit(sourceOf(templateFiles(manifests)))).verdict
+  expect(verdictOf(TEMPLATE)).toBe('broken')
+  expect(verdictOf(WITHOUT_PROBE)).toBe('kept')
+  expect(verdictOf(WITHOUT_PROBE, withSlowProgram)).toBe('broken')
+  expect(verdictOf(REPAIRED, withSlowProgram)).toBe('kept')
+})
+
+test('an unknown image without a readiness probe has a run that breaks the promise', () => {
+  const manifests = WITHOUT_PROBE.replace('nginx:1.27', 'registry.example/you/my-app:1.0')
+  expect(judgePromise(sourceOf(templateFiles(manifests))).verdict).toBe('broken')
+})
+
+test.each([
+  ['the template', templateFiles(REPAIRED)],
+  ['a folder with its manifests at the top', { 'app.yaml': REPAIRED }],
+])('the download of %s passes the check of its own workflow', (_name, brought) => {
+  const files = downloadedFiles(sourceOf(brought).files)
+  expect(Object.keys(files).sort()).toEqual([WORKFLOW_PATH, 'checks/my-app.yaml', ...Object.keys(brought)].sort())
+  expect(packagePaths(files)).toEqual(['kubefold-cli.tgz'])
 
   const folder = mkdtempSync(join(tmpdir(), 'kubefold-download-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  for (const path of paths) {
+  for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, path), fileIn(world, path)!)
+    writeFileSync(join(folder, path), text)
   }
-  const [program, ...args] = parse(fileIn(world, WORKFLOW)!).jobs.check.steps.at(-1).run.split(' ')
+  // The workflow runs in a checkout.
+  expect(spawnSync('git', ['init', '--quiet'], { cwd: folder }).status).toBe(0)
+  const [program, ...args] = parse(files[WORKFLOW_PATH]).jobs.check.steps.at(-1).run.split(' ')
   expect(program).toBe('kubefold')
   const { status, stdout } = spawnSync(process.execPath, [join(ROOT, 'cli/bin/kubefold.js'), ...args], {
-    cwd: join(folder, 'my-app'),
+    cwd: folder,
     encoding: 'utf8',
   })
-  expect(stdout).toContain('Check release: 3 held')
+  expect(stdout).toContain('Check my-app: 3 held')
   expect(status).toBe(0)
 })

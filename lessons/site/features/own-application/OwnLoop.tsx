@@ -1,0 +1,94 @@
+/** The third step: the stages that every promise has, on the learner's files. */
+import type { ComponentChildren, JSX } from 'preact'
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import { bilingual } from '#engine/std/bilingual.ts'
+import type { PromiseTask } from '#exercises/promises/task.ts'
+import { Card } from '#shared/player/card.ts'
+import type { Language } from '../../platform/language.ts'
+import { useAnswer, useConnection } from '../player/connection.ts'
+import { Waiting } from '../player/parts.tsx'
+import { ContestStage } from '../promises/ContestStage.tsx'
+import { filesPane } from '../promises/panes.tsx'
+import { RepairStage } from '../promises/RepairStage.tsx'
+import type { Setting } from '../promises/setting.ts'
+import { PROMISE_STRINGS } from '../promises/strings.ts'
+import { NO_WORK, type PromiseStage, type PromiseWork } from '../promises/work.ts'
+import { DownloadFolder } from './DownloadFolder.tsx'
+import type { OwnPromise } from './read-promise.ts'
+import { OWN_STRINGS } from './strings.ts'
+import { currentSource, type OwnFiles } from './work.ts'
+import { ownWorker } from './worker.ts'
+
+interface OwnLoopProps {
+  readonly own: OwnFiles
+  readonly save: (own: OwnFiles) => void
+  readonly language: Language
+  readonly tools: ComponentChildren
+  readonly onEditCheck: () => void
+}
+
+/** As in any promise, a repair cannot change the Check. The learner does that in the step before the attack. */
+function taskOf({ files, path: checkPath }: CheckSource, { title, budget }: OwnPromise): PromiseTask {
+  return {
+    name: 'own-application',
+    title: bilingual(title, title),
+    mode: 'read',
+    files,
+    editable: Object.keys(files).filter((path) => path !== checkPath),
+    budget,
+    also: [],
+    hints: [],
+    solution: {},
+  }
+}
+
+function Stages(props: OwnLoopProps & { readonly promise: OwnPromise }): JSX.Element {
+  const { own, save, language, tools, onEditCheck, promise } = props
+  const connection = useConnection(language)
+  const task = useMemo(() => taskOf(own.attacked, promise), [own.attacked, promise])
+  const firstStage = Object.keys(own.repair).length > 0 ? 'repair' : 'attack'
+  // Only the files outlast the page.
+  const [passing, setPassing] = useState<PromiseWork>({ ...NO_WORK, stage: firstStage })
+  const work = { ...passing, files: own.repair }
+  const change = (changes: Partial<PromiseWork>): void => {
+    setPassing((now) => ({ ...now, ...changes }))
+    if (changes.files) save({ ...own, repair: changes.files })
+  }
+  const goTo = (stage: PromiseStage): void => change({ stage })
+  const editCheck = (
+    <button type="button" onClick={onEditCheck}>
+      {OWN_STRINGS[language].editCheck}
+    </button>
+  )
+  const setting: Setting = {
+    source: own.attacked,
+    language,
+    connection,
+    title: promise.title,
+    budget: promise.budget,
+    showsConditions: true,
+    panes: [filesPane(PROMISE_STRINGS[language].files, task, task.files)],
+    tools: [work.stage !== 'repair' && editCheck, tools],
+    sideAction: editCheck,
+    finalAction: <DownloadFolder files={currentSource(own).files} language={language} isMain />,
+  }
+  const View = work.stage === 'repair' ? RepairStage : ContestStage
+  return <View {...{ task, setting, work, change, goTo }} />
+}
+
+export function OwnLoop(props: OwnLoopProps): JSX.Element {
+  const { own, language, onEditCheck } = props
+  const strings = OWN_STRINGS[language]
+  const answer = useAnswer(() => ownWorker.call.readOwnPromise(own.attacked, language), [own.attacked])
+  const { value } = answer
+  // Stored files may have a problem that an earlier release did not find.
+  const hasProblem = answer.error !== undefined || (value !== undefined && 'message' in value)
+  useEffect(() => void (hasProblem && onEditCheck()), [hasProblem])
+  if (value && 'budget' in value) return <Stages {...props} promise={value} />
+  return (
+    <Card language={language} title={strings.title} lead={strings.deploying}>
+      <Waiting answer={{}} language={language} />
+    </Card>
+  )
+}

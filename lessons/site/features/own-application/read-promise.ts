@@ -1,0 +1,48 @@
+/** Reads the learner's Check as a promise, or says what keeps it from being played. It runs in a worker. */
+import { type Finding, headline, isError } from '#engine/check/model/finding.ts'
+import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import { deploySource } from '#engine/check/specs/playback/deployed-source.ts'
+import { DEFAULT_SEED } from '#engine/check/terminal/run-options.ts'
+import { bundledEnvironment } from '#engine/library/check-controllers.ts'
+import { budgetOf } from '#exercises/promises/read.ts'
+import type { AttackBudget } from '#exercises/promises/task.ts'
+import type { Language } from '../../platform/language.ts'
+import { OWN_STRINGS } from './strings.ts'
+
+export interface CitedProblem {
+  readonly file: string
+  readonly line: number
+  readonly message: string
+}
+
+export interface OwnPromise {
+  /** The name of the Check's first expectation, or else its condition. */
+  readonly title: string
+  readonly budget: AttackBudget
+}
+
+export function problemOf(finding: Finding): CitedProblem {
+  const { file, line } = finding.place
+  const sentence = headline(finding).replace(/[^.?]$/, '$&.')
+  return { file, line, message: `${sentence} ${finding.fix ?? ''}`.trim() }
+}
+
+/** It deploys the manifests, so an application that does not become ready is a problem too. */
+export function readOwnPromise(source: CheckSource, language: Language): OwnPromise | CitedProblem {
+  const strings = OWN_STRINGS[language]
+  const deployed = deploySource(source, { seed: DEFAULT_SEED, faults: [] }, { environment: bundledEnvironment() })
+  if ('findings' in deployed) {
+    const { findings } = deployed
+    const reason = findings.find(isError) ?? findings.find(({ isInconclusive }) => isInconclusive) ?? findings[0]
+    return reason ? problemOf(reason) : { file: source.path, line: 1, message: strings.cannotRun }
+  }
+  const { check, locate } = deployed
+  const problemAt = (field: string, message: string): CitedProblem => {
+    const { file, line } = locate(['spec', field]).place
+    return { file, line, message }
+  }
+  const [first] = check.expect
+  if (!first) return problemAt('expect', strings.needsExpectation)
+  if (check.faults?.search !== 'exhaustive') return problemAt('faults', strings.needsExhaustive)
+  return { title: first.name ?? `\`${first.text}\``, budget: budgetOf(check) }
+}
