@@ -162,6 +162,25 @@ test('the interval of a CronJob counts from its creation, and not from the prese
   expectOnTime([creation.at - waitsOf(world)[0]!.until], 1, 200)
 })
 
+const everyTwoMinutes = (spec: object, command = 'true'): string =>
+  `kubectl create cronjob tick --image=busybox:1.37 --schedule='@every 2m' -- ${command}; kubectl patch cronjob tick -p '${JSON.stringify({ spec })}'`
+
+test('a CronJob whose starting deadline is shorter than its interval gets neither a Job nor a countdown', () => {
+  const { world } = runAfter(EMPTY, everyTwoMinutes({ startingDeadlineSeconds: 30 }), seconds(60))
+  expect(waitsOf(world)).toEqual([])
+  expect(runAfter(world, 'true', minutes(5)).acts.filter(({ subject }) => subject.kind === 'Job')).toEqual([])
+})
+
+test('the next time of an interval does not move with the window of the starting deadline', () => {
+  const create = everyTwoMinutes({ startingDeadlineSeconds: 130, concurrencyPolicy: 'Forbid' }, 'sleep 9999')
+  const { world } = runAfter(EMPTY, create, seconds(270))
+  const [now, later] = [world, runAfter(world, 'true', seconds(20)).world].map((one) =>
+    waitsOf(one).find(({ reason }) => reason.type === 'schedule'),
+  )
+  expect(now!.until - now!.since).toBe(minutes(4))
+  expect(later).toEqual(now)
+})
+
 test('a new autoscaler raises the replicas to its minimum at its first check', () => {
   const start = clusterWith('one-node', 'kubectl create deployment web --image=nginx:1.27')
   const { world } = runAfter(start, 'kubectl autoscale deployment web --min=3 --max=6', seconds(1))

@@ -2,7 +2,7 @@
 import { isDeleting, keyFor } from '../../api/object.ts'
 import type { CronJob, HorizontalPodAutoscaler, Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { backoffAfter } from '../../client/workqueue.ts'
-import { mostRecentScheduleTime } from '../../controllers/cronjob/schedule-times.ts'
+import { mostRecentScheduleTime, nextScheduleTime, scheduleStartOf } from '../../controllers/cronjob/schedule-times.ts'
 import { NODE_MONITOR_GRACE_PERIOD, type ObservedNode } from '../../controllers/nodelifecycle/controller.ts'
 import type { ScalingHistory } from '../../controllers/podautoscaler/behavior.ts'
 import { scaleDownWindowOf } from '../../controllers/podautoscaler/stabilization-window.ts'
@@ -100,13 +100,14 @@ function firstCheckWaits(world: World): readonly Wait[] {
   })
 }
 
+/** A CronJob whose starting deadline lets no run start has nothing to wait for. */
 function scheduleWaits(world: World): readonly Wait[] {
   return (listObjects(storeOf(world), 'cronjobs.batch') as readonly CronJob[]).flatMap((cronJob) => {
-    const { metadata, spec, status } = cronJob
+    const { spec, status = {} } = cronJob
     if (!spec || spec.suspend || isDeleting(cronJob)) return []
-    const until = mostRecentScheduleTime(cronJob, status ?? {}, world.now).next
-    if (until === undefined) return []
-    const since = instantOf(status?.lastScheduleTime ?? metadata.creationTimestamp ?? '') ?? world.now
+    const until = nextScheduleTime(cronJob, status, world.now)
+    if (until === undefined || mostRecentScheduleTime(cronJob, status, until).last === undefined) return []
+    const since = scheduleStartOf(cronJob, status)
     const actor = controllerNamed('cronjob-controller')
     return { actor, reason: { type: 'schedule' }, subject: subjectOf(cronJob), since, until }
   })

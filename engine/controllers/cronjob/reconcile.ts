@@ -14,7 +14,7 @@ import { loadTimeZone, UTC, zonedTimestamp } from '../../std/time-zone.ts'
 import { CRON_JOBS, isFinishedJob, isTrue, JOBS } from '../job/job.ts'
 import { ownedBy } from '../replicaset/controller-ref.ts'
 import { create, eventSpec, record, remove, updateStatus } from '../requests.ts'
-import { mostRecentScheduleTime } from './schedule-times.ts'
+import { mostRecentScheduleTime, nextScheduleTime } from './schedule-times.ts'
 
 /** Requeue slightly after the schedule time, to avoid waking early. */
 const NEXT_SCHEDULE_DELTA: Millis = 100
@@ -212,13 +212,14 @@ function withCreatedJob(sync: SyncState, { time, replaced, status: before }: Pen
 
 function schedule(sync: SyncState): SyncState {
   const { cronJob, status, view } = sync
-  const { last, next, missed } = mostRecentScheduleTime(cronJob, status, view.now)
+  const { last, missed } = mostRecentScheduleTime(cronJob, status, view.now)
   const warned =
     missed > MAX_MISSED_SCHEDULES
       ? withCommands(sync, record(cronJob, 'Warning', 'TooManyMissedTimes', TOO_MANY_MISSED))
       : sync
   const skipEvents = last === undefined ? [] : checkSkip(sync, last)
   if (!skipEvents) return startJob(warned, last!)
+  const next = nextScheduleTime(cronJob, status, view.now)
   const requeue: readonly Command[] =
     next === undefined ? [] : [{ kind: 'requeueAfter', after: next + NEXT_SCHEDULE_DELTA - view.now }]
   return withCommands(warned, ...skipEvents, ...requeue)

@@ -3,27 +3,27 @@ import type { CronJob, CronJobStatus } from '../../api/types.generated.ts'
 import { instantOf, type Millis, seconds } from '../../std/time.ts'
 import { nextTime } from './next-time.ts'
 
-interface ScheduleTimes {
+interface DueTimes {
   /** The most recent schedule time that has not run. */
   readonly last: Millis | undefined
-  readonly next: Millis | undefined
   readonly missed: number
 }
 
-/** The later of the last schedule time and the start of the starting deadline window. */
-function earliestScheduleTime({ metadata, spec }: CronJob, status: CronJobStatus, now: Millis): Millis {
-  const since = instantOf(status.lastScheduleTime ?? metadata.creationTimestamp)!
-  const { startingDeadlineSeconds: deadline } = spec
-  return deadline === undefined ? since : Math.max(since, now - seconds(deadline))
+interface ScheduleTimes extends DueTimes {
+  readonly next: Millis | undefined
 }
 
-/** Iterates over the schedule times, skipping a long gap by the schedule's interval. */
-export function mostRecentScheduleTime(cronJob: CronJob, status: CronJobStatus, now: Millis): ScheduleTimes {
+/** When the CronJob was last scheduled, or else created. */
+export const scheduleStartOf = ({ metadata }: CronJob, status: CronJobStatus): Millis =>
+  instantOf(status.lastScheduleTime ?? metadata.creationTimestamp)!
+
+/** Iterates over the schedule times after `earliest`, skipping a long gap by the schedule's interval. */
+function scheduleTimesAfter(cronJob: CronJob, earliest: Millis, now: Millis): ScheduleTimes {
   const { schedule, timeZone } = cronJob.spec
   const after = (time: Millis) => nextTime(schedule, timeZone, time)
   let last: Millis | undefined
   let missed = 0
-  let next = after(earliestScheduleTime(cronJob, status, now))
+  let next = after(earliest)
   while (next !== undefined && next <= now) {
     last = next
     missed++
@@ -35,3 +35,17 @@ export function mostRecentScheduleTime(cronJob: CronJob, status: CronJobStatus, 
   }
   return { last, next, missed }
 }
+
+/**
+ * Only the times within the starting deadline count. An `@every` schedule counts its interval from the start of that window, so it is
+ * never due if the deadline is shorter than the interval. The same is true in a real cluster.
+ */
+export function mostRecentScheduleTime(cronJob: CronJob, status: CronJobStatus, now: Millis): DueTimes {
+  const start = scheduleStartOf(cronJob, status)
+  const { startingDeadlineSeconds: deadline } = cronJob.spec
+  return scheduleTimesAfter(cronJob, deadline === undefined ? start : Math.max(start, now - seconds(deadline)), now)
+}
+
+/** When the controller looks at the CronJob again. As in upstream's `nextScheduleTimeDuration`, the starting deadline plays no part. */
+export const nextScheduleTime = (cronJob: CronJob, status: CronJobStatus, now: Millis): Millis | undefined =>
+  scheduleTimesAfter(cronJob, scheduleStartOf(cronJob, status), now).next
