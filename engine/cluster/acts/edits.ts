@@ -48,6 +48,8 @@ function editAt(path: FieldPath, object: JsonValue): Edit {
   }
 }
 
+const hasValueAt = (object: JsonValue, path: FieldPath): boolean => (jsonAtPath(object, ...path) ?? '') !== ''
+
 function commonPrefixOf(paths: readonly FieldPath[]): FieldPath {
   const first = paths[0]!
   const end = first.findIndex((step, index) => paths.some((path) => path[index] !== step))
@@ -67,8 +69,10 @@ export function editBetween(before: KubeObject, after: KubeObject): Edit | undef
   const common = commonPrefixOf(paths)
   if (paths.length === 1 || specificNamesIn(common).length > 0) return editAt(common, object)
   const inSpec = paths.filter(([first]) => first === 'spec')
-  // The API server fills in fields that were absent, such as a `nodePort`, so a field that had a value is likelier to be the user's change.
-  const replaced = inSpec.find((path) => jsonAtPath(before as unknown as JsonValue, ...path) !== undefined)
-  const main = paths.find(isImage) ?? replaced ?? inSpec[0] ?? paths[0]!
+  // The API server fills in and clears fields, such as a `nodePort`. So a field that has a value both before and after the write is
+  // likelier to be the user's change.
+  const hadValue = inSpec.filter((path) => hasValueAt(before as unknown as JsonValue, path))
+  const replaced = hadValue.find((path) => hasValueAt(object, path))
+  const main = paths.find(isImage) ?? replaced ?? hadValue[0] ?? inSpec[0] ?? paths[0]!
   return { ...editAt(main, object), hasOthers: true }
 }
