@@ -80,6 +80,8 @@ const DYNAMIC_REGEXPS: Readonly<Record<string, string>> = {
   'cli/exercise/mutate/wording.ts': 'escaped text',
   'engine/api/custom/formats.ts': 'constant sources',
   'engine/api/validate/formats.ts': 'constant sources',
+  'engine/apiserver/admission/refusal-phrases.ts': 'constant sources',
+  'engine/diagnosis/refusals/messages.ts': 'constant sources',
   'engine/grading/variants.ts': 'escaped text',
   'engine/check/load/discovery/classify.ts': 'constant keys',
   'engine/check/specs/run/commands.ts': 'escaped text',

@@ -3,7 +3,9 @@
  * that is due, such as a restart after a back-off. Both are plain data without any text. `acts.ts` and `waits.ts` derive them from a
  * run, and the drawing of a cluster shows them.
  */
+
 import { type Key, type KubeObject, keyOf } from '../../api/object.ts'
+import type { AdmissionCheck } from '../../apiserver/admission/refusal-phrases.ts'
 import type { ProbeKind } from '../../node/kubelet/prober/worker.ts'
 import type { Millis } from '../../std/time.ts'
 
@@ -60,7 +62,7 @@ export type EndpointCause = 'readiness' | 'selector' | 'deletion'
 export type Duty = 'completions' | 'schedule' | 'ordinal' | 'claim-template' | 'bare-node' | 'namespace' | 'owner'
 
 /** The admission check that has refused a Pod. */
-export type Refusal = 'quota' | 'limit-range' | 'pod-security' | 'service-account'
+export type Refusal = AdmissionCheck
 
 /** A probe whose failure makes the kubelet replace the container. */
 export type FatalProbe = Exclude<ProbeKind, 'readiness'>

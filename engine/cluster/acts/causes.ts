@@ -22,7 +22,7 @@ import { getObject, listObjects, type Store } from '../../etcd/store.ts'
 import type { Node } from '../../kinds/core/node/node.ts'
 import { conditionOf, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { getOwn } from '../../std/own.ts'
-import type { Actor, Duty, EndpointCause, EvictionCause, Obstacle, Refusal, ScaleCause } from './act.ts'
+import type { Actor, Duty, EndpointCause, EvictionCause, Obstacle, ScaleCause } from './act.ts'
 import { hasEndpointFor } from './endpoints.ts'
 
 /** The words of the scheduler's filters. The first that occurs is the obstacle. */
@@ -76,17 +76,6 @@ export function unlistingCauseOf(store: Store, slice: KubeObject, pod: Pod | und
   if (!matchesSelector({ matchLabels: service.spec?.selector ?? {} }, pod.metadata.labels)) return 'selector'
   return hasEndpointFor(slice, pod) && !isPodReady(pod) ? 'readiness' : undefined
 }
-
-const REFUSALS: readonly (readonly [RegExp, Refusal])[] = [
-  [/(exceeded|failed) quota/, 'quota'],
-  [/(maximum|minimum) \S+ usage per/, 'limit-range'],
-  [/violates PodSecurity/, 'pod-security'],
-  [/serviceaccount "[^"]*" not found/, 'service-account'],
-]
-
-/** Reads the API server's error message. */
-export const refusalIn = (message: string): Refusal | undefined =>
-  REFUSALS.find(([pattern]) => pattern.test(message))?.[1]
 
 /** Each of these controllers has only one reason for such a write. `*` stands for any kind. */
 const DUTIES: Readonly<Record<string, Duty>> = {

@@ -1,7 +1,9 @@
 /** Says what a write to the API server means. Routine writes, such as Events, Leases and most statuses, mean nothing. */
+
 import { controllerOf, isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { Job, PersistentVolume, PersistentVolumeClaim, Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { SELECTED_NODE_ANNOTATION, SERVICE_NAME_LABEL } from '../../api/well-known-names.ts'
+import { refusalIn } from '../../apiserver/admission/refusal-phrases.ts'
 import { isFinishedJob, isTrue } from '../../controllers/job/job.ts'
 import type { ReplicaSet as StoredReplicaSet } from '../../controllers/replicaset/replicaset.ts'
 import { getObject, type LoggedChange, listObjects, type Store } from '../../etcd/store.ts'
@@ -10,15 +12,7 @@ import { conditionOf, isPodActive, isPodReady } from '../../kinds/core/pod/pod-s
 import { PROBE_KINDS, probeOf } from '../../node/kubelet/prober/worker.ts'
 import { jsonEquals } from '../../std/json-value.ts'
 import { type Act, type Actor, type PodCount, subjectOf, type Write } from './act.ts'
-import {
-  dutyOf,
-  evictionCauseOf,
-  isUnschedulable,
-  obstacleOf,
-  refusalIn,
-  scaleCauseOf,
-  unlistingCauseOf,
-} from './causes.ts'
+import { dutyOf, evictionCauseOf, isUnschedulable, obstacleOf, scaleCauseOf, unlistingCauseOf } from './causes.ts'
 import { editBetween } from './edits.ts'
 import { endpointChanges, hasEndpointFor } from './endpoints.ts'
 

@@ -4,6 +4,7 @@
  * Parses text from: the authorizers, admission plugins and validation of the API server, and kubectl.
  */
 
+import { REFUSAL_PHRASES } from '../../apiserver/admission/refusal-phrases.ts'
 import { unique } from '../../std/lists.ts'
 import type { AccessRequest, LimitViolation, QuotaExcess } from '../model/causes/refusals.ts'
 import { type FieldError, parseFieldErrors } from './field-messages.ts'
@@ -59,19 +60,23 @@ function excessesOf(requested: string, used: string, limited: string): readonly 
 }
 
 /** `runAsNonRoot != true (pod or container "x" must set securityContext.runAsNonRoot=true), ...` */
-function podSecurityOf(verb: string, level: string, violations: string): Refusal {
+function podSecurityOf(level: string, violations: string, isWarning: boolean): Refusal {
   const found = [...violations.matchAll(/(?:^|, )([^(),]+) \(([^()]*)\)/g)]
   return {
     type: 'pod-security',
     level,
     checks: found.map(([, check]) => check!),
     remedies: found.map(([, , remedy]) => remedy!),
-    isWarning: verb !== 'violates',
+    isWarning,
   }
 }
 
 /** A group that did not take part in the match is empty. */
 type Reader = (...groups: string[]) => Refusal
+
+const inSequence = (...parts: readonly RegExp[]): RegExp => new RegExp(parts.map(({ source }) => source).join(''))
+
+const POD_SECURITY_DETAILS = / "(\w+):[^"]*": (.*)/
 
 /** The text of a policy or a webhook comes first, because it may look like any other. */
 const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
@@ -100,13 +105,20 @@ const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
     }),
   ],
   [/user "([^"]+)" \(groups=.*is attempting to grant RBAC permissions/, (user) => ({ type: 'escalation', user })],
-  [/(violates|would violate) PodSecurity "(\w+):[^"]*": (.*)/, podSecurityOf],
   [
-    /exceeded quota: ([\w.-]+), requested: (\S+), used: (\S+), limited: ([\w./=,-]*\w)/,
+    inSequence(REFUSAL_PHRASES['pod-security'].violated, POD_SECURITY_DETAILS),
+    (level, violations) => podSecurityOf(level, violations, false),
+  ],
+  [
+    inSequence(/would violate PodSecurity/, POD_SECURITY_DETAILS),
+    (level, violations) => podSecurityOf(level, violations, true),
+  ],
+  [
+    inSequence(REFUSAL_PHRASES.quota.exceeded, /: ([\w.-]+), requested: (\S+), used: (\S+), limited: ([\w./=,-]*\w)/),
     (quota, requested, used, limited) => ({ type: 'quota', quota, excesses: excessesOf(requested, used, limited) }),
   ],
   [
-    /failed quota: ([\w.-]+): must specify (.*)/,
+    inSequence(REFUSAL_PHRASES.quota.unspecified, /: ([\w.-]+): must specify (.*)/),
     (quota, list) => ({
       type: 'quota-resources',
       quota,
@@ -115,7 +127,7 @@ const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
     }),
   ],
   [
-    /(minimum|maximum) (\S+) usage per (\w+) is ([\d.]*\w+)(?:, but \w+ is ([\d.]*\w+))?/,
+    inSequence(REFUSAL_PHRASES['limit-range'].bound, / (\w+) is ([\d.]*\w+)(?:, but \w+ is ([\d.]*\w+))?/),
     (bound, resource, per, allowed, given) => ({
       type: 'limit-range',
       violation: {
@@ -128,7 +140,7 @@ const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
     }),
   ],
   [
-    /([\w./-]+) max limit to request ratio per (\w+) is ([\d.]*\w+)(?:, but provided ratio is ([\d.]+))?/,
+    inSequence(REFUSAL_PHRASES['limit-range'].ratio, / (\w+) is ([\d.]*\w+)(?:, but provided ratio is ([\d.]+))?/),
     (resource, per, allowed, ratio) => ({
       type: 'limit-range',
       violation: { bound: 'ratio', resource, per, allowed, ...(ratio && { given: String(Number.parseFloat(ratio)) }) },
@@ -137,7 +149,7 @@ const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
   [/in namespace (\S+) because it is being terminated/, (name) => ({ type: 'terminating-namespace', name })],
   [/namespaces "([^"]+)" not found/, (name) => ({ type: 'no-namespace', name })],
   [
-    /error looking up service account ([^/\s]+)\/([^:\s]+): serviceaccount "/,
+    inSequence(/error looking up service account ([^/\s]+)\/([^:\s]+): /, REFUSAL_PHRASES['service-account'].missing),
     (namespace, name) => ({ type: 'no-service-account', namespace, name }),
   ],
   [/no PriorityClass with name (\S+) was found/, (name) => ({ type: 'no-priority-class', name })],

@@ -5,6 +5,8 @@
  * Parses text from: the scheduler, the kubelet, the admission plugins of the API server and the attach-detach controller.
  */
 
+import { refusalPatternOf } from '../../apiserver/admission/refusal-phrases.ts'
+
 const SYMPTOM_PATTERNS = {
   // The scheduler: "0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had untolerated taint(s). preemption: ...".
   'insufficient-resources': /Insufficient /,
@@ -24,10 +26,10 @@ const SYMPTOM_PATTERNS = {
   'multi-attach': /Multi-Attach/,
 
   // Admission: `pods "web-5d8f7" is forbidden: exceeded quota: ...`.
-  'resource-quota': /exceeded quota|failed quota/,
-  'pod-security': /violates PodSecurity/,
-  'limit-range': /(?:maximum|minimum) \S+ usage per/,
-  'missing-service-account': /serviceaccount "[^"]*" not found/,
+  'resource-quota': refusalPatternOf('quota'),
+  'pod-security': refusalPatternOf('pod-security'),
+  'limit-range': refusalPatternOf('limit-range'),
+  'missing-service-account': refusalPatternOf('service-account'),
 
   // The kubelet.
   evicted: /\bEvicted: /,
