@@ -1,6 +1,7 @@
 /** Properties of the actual state of machines and their network, independent of what the API reports. */
 
 import type { KubeObject } from '../api/object.ts'
+import { isTcp } from '../api/port-protocol.ts'
 import type { Pod, Service } from '../api/types.generated.ts'
 import { SERVICE_NAME_LABEL } from '../api/well-known-names.ts'
 import { machinesOf } from '../cluster/network.ts'
@@ -69,7 +70,7 @@ const serviceOf = (world: World, { metadata }: KubeObject): Service | undefined 
   getObject(storeOf(world), 'services', `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME_LABEL]}`)
 
 function unreachableFromNodes(world: World, service: Service): readonly Violation[] {
-  const port = service.spec.ports?.find(({ protocol }) => (protocol ?? 'TCP') === 'TCP')?.port
+  const port = service.spec.ports?.find(isTcp)?.port
   if (port === undefined || !isRoutedBySelector(service) || !hasReadyPods(world, service)) return []
   const object = `Service ${service.metadata.namespace}/${service.metadata.name}`
   const machines = machinesOf(world)

@@ -1,9 +1,9 @@
 /** Derives image rules that fix the ports of stand-ins. Without one, a stand-in follows a Service or a probe to any wrong port. */
 
 import { containersOf } from '../../api/pod-template.ts'
+import { isTcp } from '../../api/port-protocol.ts'
 import type { Container, Service, ServicePort } from '../../api/types.generated.ts'
 import { portsProbedAtPodIp } from '../../diagnosis/readiness/loopback-listeners.ts'
-import { isTcp } from '../../diagnosis/requests/ports.ts'
 import { withoutTagAndDigest } from '../../images/registry/image-reference.ts'
 import { portNumber } from '../../node/kubelet/kuberuntime/container-ports.ts'
 import { portsNamedBy } from '../../node/programs/stand-in/ports.ts'

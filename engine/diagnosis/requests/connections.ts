@@ -1,6 +1,7 @@
 /** Follows the connections of a client along the routes of the cluster's network, and explains those that fail. */
 
 import { controllerOf } from '../../api/object.ts'
+import { isTcp } from '../../api/port-protocol.ts'
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
 import { isAddress, machinesOf, placeOfPod, type Reached } from '../../cluster/network.ts'
 import { type ConnectionShare, connectionsOf } from '../../cluster/traffic/routes/connections.ts'
@@ -23,7 +24,7 @@ import { whyPacketsAreLost } from './lost-packets.ts'
 import { dnsPolicyLink, missingServiceLink, resolverOf, servicesIn, whyNameIsUnknown } from './names.ts'
 import { podReference, podWithAddress } from './pods.ts'
 import { whyDenied } from './policies/in-cluster.ts'
-import { broadSelectorLink, isTcp, servicePortLink, whyDialledPortIsClosed, whyTargetPortIsClosed } from './ports.ts'
+import { broadSelectorLink, servicePortLink, whyDialledPortIsClosed, whyTargetPortIsClosed } from './ports.ts'
 import { readyPodsOf, whyServicePortFails } from './services.ts'
 
 /** The port of a Service through which a connection goes. */

@@ -1,5 +1,6 @@
 /** Why the port of a Service or of a Pod does not take a connection. */
 
+import { isTcp } from '../../api/port-protocol.ts'
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
 import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -22,8 +23,6 @@ import { writtenLabels } from './label-near-miss.ts'
 import { forwardingPortOf } from './meant-service.ts'
 import { labelsShown, labelsText, listeningPorts, podReference } from './pods.ts'
 import { RELEASE_LABELS } from './policies/addition.ts'
-
-export const isTcp = ({ protocol = 'TCP' }: { readonly protocol?: string }): boolean => protocol === 'TCP'
 
 /** Undefined for a name that the Pod does not declare. */
 export const targetPortOn = (pod: Pod, port: ServicePort): number | undefined =>

@@ -1,6 +1,7 @@
 /** What is wrong with a Service. It traces no packets, because the Map asks about every Service after each change. */
 
 import { keyOf } from '../../api/object.ts'
+import { isTcp } from '../../api/port-protocol.ts'
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
 import { isObserved, type World } from '../../cluster/world.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
@@ -15,7 +16,7 @@ import { getShows } from '../model/evidence.ts'
 import { isAskedAbout, only } from './chains.ts'
 import { oneOfEachWorkload, serviceReference, whyNoEndpointAnswers, whyNoEndpoints } from './endpoints.ts'
 import { recordOf } from './pods.ts'
-import { isTcp, servesPort, targetPortOn, whyTargetPortIsClosed } from './ports.ts'
+import { servesPort, targetPortOn, whyTargetPortIsClosed } from './ports.ts'
 
 export const readyPodsOf = (world: World, service: Service): readonly Pod[] =>
   selectedPods(world, service).filter((pod) => service.spec.publishNotReadyAddresses || isPodReady(pod))

@@ -15,6 +15,7 @@
  * Left out: the behavior of the real program.
  */
 
+import { isTcp } from '../../api/port-protocol.ts'
 import type { Container } from '../../api/types.generated.ts'
 import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
 import type { ProgramOutput } from '../../images/program.ts'
@@ -45,7 +46,7 @@ function portsOf(container: Container): readonly number[] {
     const port = probe.httpGet?.port ?? probe.tcpSocket?.port ?? probe.grpc?.port
     return port === undefined ? [] : (portNumber(container, port) ?? [])
   })
-  const declared = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP').map(({ containerPort }) => containerPort)
+  const declared = ports.filter(isTcp).map(({ containerPort }) => containerPort)
   return [...new Set([...declared, ...requested])]
 }
 

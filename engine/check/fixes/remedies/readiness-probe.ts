@@ -1,5 +1,6 @@
 /** The remedy that gives a container a readiness probe on a port that it or its Service declares. */
 
+import { isTcp } from '../../../api/port-protocol.ts'
 import type { Container, ContainerPort } from '../../../api/types.generated.ts'
 import { type JsonObject, jsonMapAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
@@ -8,8 +9,6 @@ import { requestPortsOf, servesRequests } from './related-objects.ts'
 import { appContainersOf, type Proposal, type Target } from './remedy.ts'
 
 const HANDLERS: readonly string[] = ['httpGet', 'grpc', 'tcpSocket', 'exec']
-
-const isTcp = ({ protocol = 'TCP' }: Pick<ContainerPort, 'protocol'>): boolean => protocol === 'TCP'
 
 /** The TCP ports of the container. If it has none and is alone in its Pod, those that its Services target by number. */
 export function probePortsOf(target: Target, { ports }: Container): readonly ContainerPort[] {

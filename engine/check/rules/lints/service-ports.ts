@@ -1,10 +1,10 @@
 /** Compares the target ports of a Service with the ports of the Pods that it selects. */
 
 import { allContainers } from '../../../api/pod-template.ts'
+import { isTcp } from '../../../api/port-protocol.ts'
 import type { ConfigMap, ContainerPort, Pod, Service, ServicePort } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import { loopbackListenersOf } from '../../../diagnosis/readiness/loopback-listeners.ts'
-import { isTcp } from '../../../diagnosis/requests/ports.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { declaredPorts, mentionsPort, podsLackingPort, programsOf } from '../../../links/pod-ports.ts'
 import { missingPartsOf } from '../../../links/resolve.ts'

@@ -4,7 +4,9 @@
  *
  * Left out: the time that a load balancer's health checks take to notice a node that is down.
  */
+
 import { keyOf } from '../../../api/object.ts'
+import { isTcp } from '../../../api/port-protocol.ts'
 import type { Node } from '../../../api/types.generated.ts'
 import { isBackendNode } from '../../../controllers/cloud/backend-nodes.ts'
 import { listObjects } from '../../../etcd/store.ts'
@@ -71,7 +73,7 @@ const entriesOf = input((world, host: string, port: number): Entries => {
   const lateNodes = lateHealthyNodes(world, service)
   const inCloud = throughCloudBalancer(world, service.status?.loadBalancer?.ingress?.[0]?.ip ?? '', port, lateNodes)
   if (inCloud) return inCloud
-  const tcpPorts = service.spec.ports?.filter(({ protocol = 'TCP' }) => protocol === 'TCP')
+  const tcpPorts = service.spec.ports?.filter(isTcp)
   const servicePort = tcpPorts?.find((one) => one.port === port || one.nodePort === port)
   if (!servicePort) return { reason: 'no-endpoints', subject: `Service ${keyOf(service)}` }
   const nodes = (listObjects(storeOf(world), 'nodes') as readonly Node[]).filter(isBackendNode)

@@ -1,4 +1,5 @@
 /** Where a Service, an Ingress controller or a Gateway can be reached. */
+import { isTcp } from '#engine/api/port-protocol.ts'
 import { matchesLabels, selectorOfLabels } from '#engine/api/selector.ts'
 import type { Pod, Service, ServicePort } from '#engine/api/types.generated.ts'
 import { currentView, type ProxyWorkload } from '#engine/cluster/traffic/graph/entries.ts'
@@ -24,8 +25,7 @@ export function entryNode(world: World): string | undefined {
 const nodeAddress = (world: World, node = entryNode(world)): string | undefined =>
   node && machineOf(world, node).identity.address
 
-export const tcpPortsOf = ({ spec }: Service): readonly ServicePort[] =>
-  (spec.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP')
+export const tcpPortsOf = ({ spec }: Service): readonly ServicePort[] => (spec.ports ?? []).filter(isTcp)
 
 /** The load balancer, or else a node port. Undefined if the port is reachable only inside the cluster. */
 export function outsideSocketOf(world: World, service: Service, { port, nodePort }: ServicePort): Socket | undefined {

@@ -1,4 +1,5 @@
 /** Finds out what would become of a request on the line from a figure's Service to one of its Pods. */
+import { isTcp } from '#engine/api/port-protocol.ts'
 import type { EndpointSlice, Pod, Service } from '#engine/api/types.generated.ts'
 import { hasEndpointFor } from '#engine/cluster/acts/endpoints.ts'
 import { getObject, objectsByIndex, type Store } from '#engine/etcd/store.ts'
@@ -6,8 +7,6 @@ import type { Client } from '../file/figure.ts'
 import { qualified } from './objects.ts'
 import { connectTo, type Exchange, locationOf } from './requests.ts'
 import type { FigureRun } from './state.ts'
-
-const isTcp = ({ protocol = 'TCP' }: { readonly protocol?: string }): boolean => protocol === 'TCP'
 
 /** The port of the Pod to which the Service forwards the client's requests. Undefined if it forwards none. */
 function targetPortOf(store: Store, client: Client, pod: Pod): number | undefined {

@@ -1,5 +1,6 @@
 /** Traces one TCP connection through the simulated network, and lists the sources and targets that the user can choose. */
 
+import { isTcp } from '#engine/api/port-protocol.ts'
 import type { Node, Pod, Service } from '#engine/api/types.generated.ts'
 import { isAddress, machinesOf, placeOfPod, resolveHost, serverAt } from '#engine/cluster/network.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
@@ -42,8 +43,6 @@ const MAX_CHOICES = 60
 const MAX_CONNECTIONS = 50
 
 const portOf = ({ spec }: Pod): number => spec.containers.flatMap(({ ports = [] }) => ports)[0]?.containerPort ?? 80
-
-const isTcp = ({ protocol = 'TCP' }: { readonly protocol?: string }): boolean => protocol === 'TCP'
 
 function serviceTargets(services: readonly Service[], source: Pod): readonly Subject[] {
   return services.flatMap(({ metadata: { name, namespace }, spec }) => {
