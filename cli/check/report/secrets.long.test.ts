@@ -32,7 +32,7 @@ spec:
     const { text, all } = await outputsOf({ 'db.yaml': secret('a: x1hunter'), 'app/check.yaml': check }, undefined, {
       isStatic: false,
     })
-    expect(text).toContain('never: "configmaps.exists(c, c.data.a.contain(***"')
+    expect(text).toContain('never: "configmaps.exists(c, c.data.a.contain(…"')
     for (const value of ['x1hunter', btoa('x1hunter'), 'x2hunter']) expect(all).not.toContain(value)
   })
 

@@ -3,7 +3,7 @@
  *
  * The manifests of such a Check may not have been read, so their Secrets are unknown, and any literal may be a copy of one. The quotes of
  * the condition may also be unbalanced or missing, so the end of a literal cannot be found. Therefore only the start of the condition is
- * shown, up to the first thing that is not plainly code: `secrets.all(s, s.data[***`.
+ * shown, up to the first thing that is not plainly code: `secrets.all(s, s.data[…`.
  */
 
 const CODE_TOKENS: readonly RegExp[] = [

@@ -187,13 +187,16 @@ function isPublic(scalar: SourceScalar, context: Context): boolean {
  */
 const isKeyName = (text: string): boolean => /^[\w./<\ue000-]+$/.test(text)
 
-/** Shows a condition up to its first literal, and masks the rest of each line. */
+/**
+ * Shows a condition up to its first literal, and leaves out the rest of each line. An ellipsis marks the gap, because the mask would
+ * suggest that a secret was found there.
+ */
 function conditionUpToLiteral({ node }: SourceScalar, source: string, secrets: Secrets): string {
   const header = BLOCK_HEADER.exec(source)?.[0] ?? ''
   const quote = node.type === 'QUOTE_DOUBLE' || node.type === 'QUOTE_SINGLE' ? source[0]! : ''
   const condition = source.slice(header.length + quote.length, source.length - quote.length)
   const start = startWithoutLiterals(condition)
-  const rest = condition.slice(start.length).replace(/\S[^\n]*/g, MASK)
+  const rest = condition.slice(start.length).replace(/\S[^\n]*/g, '…')
   return withoutComments(header) + quote + secrets.mask(start) + rest + quote
 }
 

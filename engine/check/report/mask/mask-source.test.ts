@@ -210,16 +210,17 @@ test.each([
 test.each([
   ['always: "object.spec.automountServiceAccountToken == false"'],
   ['always: pods.all(p, p.spec.containers.size() <= 2'],
-  ["never: can('user:a', 'get', 'secrets')", 'never: can(***'],
-  [`always: "e.name != 'PASSWORD || e.value != 'abc'"`, 'always: "e.name != ***"'],
-  ["always: 'e.value != ''abc'''", "always: 'e.value != ***'"],
-  ['always: e.value != "abc"', 'always: e.value != ***'],
-  ["always: e.value != b'abc'", 'always: e.value != ***'],
-  ['always: e.value != abc', 'always: e.value != ***'],
-  ['always: int(e.value) != 4711', 'always: int(e.value) != ***'],
-  ['always: true // abc.def', 'always: true ***'],
-  ["always: | # abc\n      e.value in ['abc',\n      'def']", 'always: |\n      e.value in [***\n      ***'],
-  ['name: nobody reads abc', 'name: ***'],
+  ["never: can('user:a', 'get', 'secrets')", 'never: can(…'],
+  ["always: anwsers('http://web/')", 'always: anwsers(…'],
+  [`always: "e.name != 'PASSWORD || e.value != 'abc'"`, 'always: "e.name != …"'],
+  ["always: 'e.value != ''abc'''", "always: 'e.value != …'"],
+  ['always: e.value != "abc"', 'always: e.value != …'],
+  ["always: e.value != b'abc'", 'always: e.value != …'],
+  ['always: e.value != abc', 'always: e.value != …'],
+  ['always: int(e.value) != 4711', 'always: int(e.value) != …'],
+  ['always: true // abc.def', 'always: true …'],
+  ["always: | # abc\n      e.value in ['abc',\n      'def']", 'always: |\n      e.value in […\n      …'],
+  ['name: nobody reads abc', 'name: …'],
 ])('in an invalid Check, the expectation %j is shown only up to its first literal', (item, expected = item) => {
   expect(maskSource('check.yaml', checkWith(item), SECRETS, [5]).lines.join('\n')).toBe(checkWith(expected))
 })
