@@ -62,7 +62,8 @@ export function reportText(report: Report, options: TextOptions): string {
   ]
   const details = verbose ? verboseBlocks(readable, style) : shortBlocks(readable, exit, ending, style)
   const fixes = fixSearchBlocks(report, paint)
-  // Fixes follow the failures that they answer. Once they are written, the result is that of the changed files.
+  // A proposed fix is printed after the failures that it repairs. But if `--fix` has written the fixes, the files were checked again,
+  // and the details describe the changed files. The fixes are then printed first, because they happened first.
   const inOrder = report.fixSearch?.written?.length ? [...fixes, ...details] : [...details, ...fixes]
   return joined([...planBlocks(report, style), ...inOrder, ...ending])
 }
