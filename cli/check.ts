@@ -333,7 +333,7 @@ function formatOf(report: Report, options: Options, args: ParsedArgs, verbose: b
     verbose,
     fullAdvice: failsOnAdvice(exitOptions) ? 'all' : exitOptions.requestedRules,
     readSource: sourceReader(options.stdin, options.files, options.base),
-    page: options.page,
+    page: args.text('page')!,
     showsLinks: args.isSet('link-secrets') || args.given.includes('page'),
     nextStep: nextStepOf(report, args, {
       editablePaths: editablePathsOf(options.files, options),

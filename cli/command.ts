@@ -90,8 +90,7 @@ export interface Subcommand extends CommandHelp {
 /** What parsing needs to know of a command. */
 export type Syntax = Pick<Subcommand, 'flags' | 'maxPositionals'>
 
-/** Exit codes. `kubefold check --help` documents them. */
-export const EXIT = { ok: 0, failed: 1, usage: 2, internal: 3, inconclusive: 4 } as const
+export { EXIT } from '../engine/std/exit-codes.ts'
 
 /** The command line, or a file that it names, is invalid. The error is printed without a stack trace, and the exit code is 2. */
 export class UsageError extends Error {}

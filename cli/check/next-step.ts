@@ -3,10 +3,11 @@ import { dirname } from 'node:path'
 import type { Report } from '../../engine/check/model/report.ts'
 import { filesOfTriedFixes } from '../../engine/check/report/results/fixable.ts'
 import {
-  awaitsFixSearch,
-  FIND_FIXES_PURPOSE,
-  FIND_RISKS_PURPOSE,
-  isReadyForRisks,
+  commandLineOf,
+  FIND_FIXES,
+  FIND_RISKS,
+  type SuggestedCommand,
+  suggestedCommandOf,
 } from '../../engine/check/report/results/next-step.ts'
 import { unique } from '../../engine/std/lists.ts'
 import { pathArgument } from '../../engine/std/shell-word.ts'
@@ -17,11 +18,8 @@ import { isChecked, refusalToWrite } from './fix/write-fixes.ts'
 import { FLAGS_AGAINST_FIXES } from './fix-flags.ts'
 import { CHECK_FLAGS, FLAGS_SHARED_WITH_RISKS } from './flags.ts'
 
-interface NextStep {
-  readonly purpose: string
-  readonly command: 'check' | 'risks'
+interface NextStep extends SuggestedCommand {
   readonly addedPaths: readonly string[]
-  readonly addedFlags: readonly string[]
   readonly omittedFlags: readonly string[]
 }
 
@@ -33,19 +31,15 @@ interface CheckedInput {
   readonly readsPipe: boolean
 }
 
-const FIND_FIXES: NextStep = {
-  purpose: FIND_FIXES_PURPOSE,
-  command: 'check',
+const FIND_FIXES_STEP: NextStep = {
+  ...FIND_FIXES,
   addedPaths: [],
-  addedFlags: ['--find-fixes'],
   omittedFlags: FLAGS_AGAINST_FIXES,
 }
 
-const FIND_RISKS: NextStep = {
-  purpose: FIND_RISKS_PURPOSE,
-  command: 'risks',
+const FIND_RISKS_STEP: NextStep = {
+  ...FIND_RISKS,
   addedPaths: [],
-  addedFlags: [],
   // A flag that `risks` defines for itself, such as `--fail-on`, means something else there.
   omittedFlags: [
     ...Object.keys(CHECK_FLAGS).filter((name) => !Object.hasOwn(FLAGS_SHARED_WITH_RISKS, name)),
@@ -59,17 +53,17 @@ function fixStep(report: Report, args: ParsedArgs, { editablePaths }: CheckedInp
   const files = filesOfTriedFixes(report)
   const outside = files.filter((file) => !isChecked(file, editablePaths))
   // A first path would replace the input that the Config names.
-  if (files.length === 0 || (outside.length > 0 && args.positionals.length === 0)) return FIND_FIXES
+  if (files.length === 0 || (outside.length > 0 && args.positionals.length === 0)) return FIND_FIXES_STEP
   const addedPaths = unique(outside.map((file) => (dirname(file) === '.' ? file : dirname(file))))
   const refusal = refusalToWrite(
     files.map((path) => ({ path, before: '', after: '' })),
     { checkedPaths: [...editablePaths, ...addedPaths], allowsDirty: false, cache: args.text('cache') },
   )
   if (refusal?.type !== 'refused')
-    return { ...FIND_FIXES, purpose: 'To write the fix', addedPaths, addedFlags: ['--fix'] }
-  if (refusal.cause !== 'uncommitted') return FIND_FIXES
+    return { ...FIND_FIXES_STEP, purpose: 'To write the fix', addedPaths, addedFlags: ['--fix'] }
+  if (refusal.cause !== 'uncommitted') return FIND_FIXES_STEP
   return {
-    ...FIND_FIXES,
+    ...FIND_FIXES_STEP,
     purpose: 'To write the fix into files that are not committed to git',
     addedPaths,
     addedFlags: ['--fix', '--allow-dirty'],
@@ -78,14 +72,13 @@ function fixStep(report: Report, args: ParsedArgs, { editablePaths }: CheckedInp
 
 /** `risks` needs a path. Without one, `check` has read the sources of the Config, or else the working directory. */
 function risksStep(args: ParsedArgs, { editablePaths, hasSources }: CheckedInput): NextStep {
-  if (args.positionals.length > 0) return FIND_RISKS
-  return { ...FIND_RISKS, addedPaths: hasSources ? editablePaths : ['.'] }
+  if (args.positionals.length > 0) return FIND_RISKS_STEP
+  return { ...FIND_RISKS_STEP, addedPaths: hasSources ? editablePaths : ['.'] }
 }
 
-function commandLine({ command, addedPaths, addedFlags, omittedFlags }: NextStep, args: ParsedArgs): string {
-  const paths = [...args.positionals, ...addedPaths].map(pathArgument)
-  const flags = flagWords({ flags: CHECK_FLAGS }, args, omittedFlags).map(quotedFlag)
-  return ['kubefold', command, ...paths, ...flags, ...addedFlags].join(' ')
+function commandLine(step: NextStep, args: ParsedArgs): string {
+  const flags = flagWords({ flags: CHECK_FLAGS }, args, step.omittedFlags).map(quotedFlag)
+  return commandLineOf(step, [...args.positionals, ...step.addedPaths], flags)
 }
 
 /** Describes a command that cannot be printed. */
@@ -97,12 +90,12 @@ function instruction({ command, addedPaths, addedFlags, omittedFlags }: NextStep
 }
 
 export function nextStepOf(report: Report, args: ParsedArgs, input: CheckedInput): string | undefined {
-  if (report.audited) return undefined
+  const suggested = suggestedCommandOf(report)
+  if (!suggested) return undefined
   const isPiped = input.readsPipe || args.positionals.includes('-')
   let step: NextStep
-  if (awaitsFixSearch(report)) step = isPiped ? FIND_FIXES : fixStep(report, args, input)
-  else if (isReadyForRisks(report)) step = risksStep(args, input)
-  else return undefined
+  if (suggested.command === 'risks') step = risksStep(args, input)
+  else step = isPiped ? FIND_FIXES_STEP : fixStep(report, args, input)
   const line = commandLine(step, args)
   // Reports end up in public logs, and the value of a flag such as `--set`, or a URL, may hold a credential.
   const mayHoldSecret = args.given.some((name) => name.startsWith('set')) || line.includes('://')

@@ -88,8 +88,8 @@ export interface RunOptions
   readonly recordsPlaybacks?: boolean
   /** The files and folders that a fix may edit, if they are not the checked `paths`. */
   readonly editablePaths?: readonly string[]
-  /** The page that the link to a counterexample opens. */
-  readonly page: string
+  /** The page that the link to a counterexample opens. Without one, the report has no link. */
+  readonly page: string | undefined
   /** `--link-secrets`: that link is printed even if it contains a Secret. */
   readonly linksSecrets?: boolean
   readonly onProgress?: NonNullable<CheckFlags['onProgress']>

@@ -47,13 +47,17 @@ async function installedOutcome(files: Files, args: string): Promise<Outcome> {
   }
 }
 
+/** Only the terminal adds this note to a report. */
+const INSTALLED_NOTE =
+  /^This report mentions .*, for which you need the kubefold that you install on your computer\.\n/m
+
 function terminalOutcome(files: Files, args: string): Outcome {
   const course = cluster()
   course.run('mkdir project; cd project')
   for (const [path, text] of Object.entries(files))
     course.run(`mkdir -p ${dirname(path)}; cat > ${path} <<'END'\n${text}END`)
   const { code, out, err } = course.run(`kubefold check ${args}`, { check: false })
-  return { code, text: out + err }
+  return { code, text: out.replace(INSTALLED_NOTE, '') + err }
 }
 
 /** The terminal writes no file, so it suggests `--find-fixes` where the installed command suggests `--fix`. */

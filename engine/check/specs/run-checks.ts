@@ -61,8 +61,8 @@ export interface CheckFlags
   readonly recordsPlaybacks?: boolean | undefined
   readonly skippedRemedies?: CheckOptions['skippedRemedies']
   readonly lints: LintSelection
-  /** The address of the playground, for links. */
-  readonly page: string
+  /** The address of the playground, for links. Without one, there are none. */
+  readonly page: string | undefined
   /** Makes the contents of a link to the player. Without them, a link has the recording of the run. */
   readonly runLinkOf?: (
     files: FileTree,
@@ -124,6 +124,7 @@ function withLink(
 ): CheckResult {
   const { shared: recording, ...withoutRecording } = result
   if (!recording) return result
+  if (flags.page === undefined) return withoutRecording
   const hasSecret = own.areIn(recording)
   if (hasSecret && !flags.linksSecrets) return withReplayDetails(withoutRecording, [LINK_WITHHELD])
   const portable = runLink()

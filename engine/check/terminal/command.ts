@@ -19,6 +19,7 @@ import {
 } from '../../shell/command.ts'
 import { realPath } from '../../shell/real-path.ts'
 import { boundedCache, getOrCompute } from '../../std/cache.ts'
+import { EXIT } from '../../std/exit-codes.ts'
 import { checkEach } from '../each.ts'
 import { DEFAULT_CONFIG } from '../model/config.ts'
 import type { FileTree } from '../model/file-tree.ts'
@@ -27,17 +28,23 @@ import { FAIL_ON_LEVELS, type FailureThreshold } from '../model/report.ts'
 import { mutateSources } from '../mutate.ts'
 import type { RunOptions } from '../options.ts'
 import { ask, newQueryStore, type Query, withQueryStore } from '../queries/store.ts'
+import { EXIT_CODES } from '../report/results/exit-code.ts'
 import { resolvedOptions } from '../run.ts'
 import { MAX_RUNS } from '../specs/file/max-runs.ts'
 import { mutationOutcomeOf } from '../specs/mutants/outcome.ts'
 import { mutationText } from '../specs/mutants/text.ts'
 import { type CheckWatcher, eachRunnerFor, observerFor } from './check-watcher.ts'
 import { printFirstCheck } from './first-check.ts'
+import {
+  INIT_NEEDS_INSTALLED,
+  INSTALLED_COMMANDS,
+  INSTALLED_FLAGS,
+  NEEDS_INSTALLED,
+  withInstalledNote,
+} from './installed-only.ts'
 import { printReport } from './report.ts'
 import { printRisks } from './risks.ts'
 import { DEFAULT_SEED, runOptionsOf } from './run-options.ts'
-
-const EXIT = { passed: 0, failed: 1, usage: 2, inconclusive: 4 } as const
 
 /** Thrown and caught within this file. */
 interface UsageError {
@@ -87,7 +94,7 @@ function testSpecs(files: FileTree, options: RunOptions, flags: FlagValues): Com
   if (other)
     rejectUsage(`--mutate cannot be combined with --${other}, because it only tests the Checks. Remove one of the two`)
   const report = mutateSources(files, resolvedOptions(files, options))
-  return { out: `${mutationText(report, flags.on('verbose'))}\n`, code: EXIT[mutationOutcomeOf(report)] }
+  return { out: `${mutationText(report, flags.on('verbose'))}\n`, code: EXIT_CODES[mutationOutcomeOf(report)] }
 }
 
 const FLAGS: Flags = {
@@ -127,12 +134,10 @@ function requireFlags(flags: Flags, args: readonly string[]): ParsedLine {
   return 'problem' in parsed ? rejectUsage(`${parsed.problem}\n${USAGE.trimEnd()}`) : parsed
 }
 
-const NEEDS_INSTALLED = 'needs the kubefold that you install on your computer'
-
 const HELM_VALUES_INSTEAD = 'Here, give the values under "sources" in kubefold.yaml.'
 
-/** The flags of the installed command that lessons and reports mention, and what to do here instead. */
-const INSTALLED_FLAGS: Readonly<Record<string, string>> = {
+/** What to do here instead of using a flag of the installed command. */
+const CHECK_ALTERNATIVES: Readonly<Record<string, string>> = {
   '--scenarios': 'In the project, "Run the trials" runs them.',
   '--skip-remedy': 'Here, leave out the changes that you do not want when you make them yourself.',
   '--fix': 'Here, print the changes with --find-fixes, and make them yourself.',
@@ -144,7 +149,7 @@ const INSTALLED_FLAGS: Readonly<Record<string, string>> = {
   '--config': 'Here, check one folder at a time, with its nearest kubefold.yaml.',
 }
 
-const INSTALLED_RISKS_FLAGS: typeof INSTALLED_FLAGS = {
+const RISKS_ALTERNATIVES: typeof CHECK_ALTERNATIVES = {
   '--fix': 'Here, make the changes yourself.',
   '--save': 'Here, begin a Check with: kubefold init --check --stdout FOLDER',
   '--report': 'Here, read the output.',
@@ -153,9 +158,9 @@ const INSTALLED_RISKS_FLAGS: typeof INSTALLED_FLAGS = {
   '--write-baseline': 'Here, accept a risk with an annotation.',
 }
 
-function requireTerminalFlags(args: readonly string[], installed = INSTALLED_FLAGS): void {
-  for (const [flag, instead] of Object.entries(installed))
-    if (args.some((arg) => arg.split('=')[0] === flag)) rejectUsage(`${flag} ${NEEDS_INSTALLED}. ${instead}`)
+function requireTerminalFlags(args: readonly string[], alternatives: typeof CHECK_ALTERNATIVES): void {
+  const flag = args.map((arg) => arg.split('=')[0]!).find((name) => INSTALLED_FLAGS.includes(name))
+  if (flag) rejectUsage(`${flag} ${NEEDS_INSTALLED}. ${alternatives[flag] ?? ''}`.trimEnd())
 }
 
 function failOnOf(flags: FlagValues): FailureThreshold['failOn'] {
@@ -166,7 +171,7 @@ function failOnOf(flags: FlagValues): FailureThreshold['failOn'] {
 }
 
 function runCheckVerb(files: FileTree, args: readonly string[], watcher?: CheckWatcher): CommandResult {
-  requireTerminalFlags(args)
+  requireTerminalFlags(args, CHECK_ALTERNATIVES)
   const { args: paths, values: flags } = requireFlags(FLAGS, args)
   const runs = flags.isSet('runs') ? flags.number('runs') : undefined
   if (runs !== undefined && !(runs >= 1 && runs <= MAX_RUNS)) rejectUsage(`--runs must be from 1 to ${MAX_RUNS}`)
@@ -183,15 +188,12 @@ function runCheckVerb(files: FileTree, args: readonly string[], watcher?: CheckW
 function runInitVerb(files: FileTree, args: readonly string[]): CommandResult {
   const parsed = requireFlags(INIT_FLAGS, args)
   if (parsed.args.length > 1) return USAGE_RESULT
-  if (!parsed.values.on('check') || !parsed.values.on('stdout'))
-    rejectUsage(
-      `init ${NEEDS_INSTALLED} to write a file. Here, run: kubefold init --check --stdout FOLDER > check.yaml`,
-    )
+  if (!parsed.values.on('check') || !parsed.values.on('stdout')) rejectUsage(INIT_NEEDS_INSTALLED)
   return printFirstCheck(files, parsed.args[0] ?? '.')
 }
 
 function runRisksVerb(files: FileTree, args: readonly string[]): CommandResult {
-  requireTerminalFlags(args, INSTALLED_RISKS_FLAGS)
+  requireTerminalFlags(args, RISKS_ALTERNATIVES)
   const parsed = requireFlags(RISKS_FLAGS, args)
   if (parsed.args.length === 0) return USAGE_RESULT
   const { args: paths, values } = parsed
@@ -203,11 +205,12 @@ function runRisksVerb(files: FileTree, args: readonly string[]): CommandResult {
   return printRisks(files, options, values.on('verbose'))
 }
 
-function runVerb(files: FileTree, [, verb, ...args]: readonly string[], watcher?: CheckWatcher): CommandResult {
+function runVerb(files: FileTree, [, verb = '', ...args]: readonly string[], watcher?: CheckWatcher): CommandResult {
   try {
     if (verb === 'init') return runInitVerb(files, args)
-    if (verb === 'risks') return runRisksVerb(files, args)
-    return verb === 'check' ? runCheckVerb(withQueryStore(files), args, watcher) : USAGE_RESULT
+    if (verb === 'risks') return withInstalledNote(runRisksVerb(files, args))
+    if (INSTALLED_COMMANDS.includes(verb)) rejectUsage(`${verb} ${NEEDS_INSTALLED}.`)
+    return verb === 'check' ? withInstalledNote(runCheckVerb(withQueryStore(files), args, watcher)) : USAGE_RESULT
   } catch (thrown) {
     const { usage } = thrown as Partial<UsageError>
     if (usage === undefined) throw thrown

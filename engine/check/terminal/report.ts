@@ -1,7 +1,6 @@
 /** Runs the checker for the terminal of the course, and prints the report of the installed command. It writes no file. */
 import type { CommandResult } from '../../shell/command.ts'
 import { printable } from '../../std/printable.ts'
-import { pathArgument } from '../../std/shell-word.ts'
 import { findFixes, withFoundFixes } from '../fixes/search/find-fixes.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import type { FailureThreshold, Report } from '../model/report.ts'
@@ -9,12 +8,7 @@ import type { RunOptions } from '../options.ts'
 import { requestedRules } from '../report/results/advice.ts'
 import { exitCodeOf, failsOnAdvice, withVerdict } from '../report/results/exit-code.ts'
 import { isCheapToFix } from '../report/results/fixable.ts'
-import {
-  awaitsFixSearch,
-  FIND_FIXES_PURPOSE,
-  FIND_RISKS_PURPOSE,
-  isReadyForRisks,
-} from '../report/results/next-step.ts'
+import { commandLineOf, suggestedCommandOf } from '../report/results/next-step.ts'
 import { reportText } from '../report/text/report.ts'
 import { sourceReader } from '../report/wording/source-lines.ts'
 import { checkSources, resolvedOptions } from '../run.ts'
@@ -26,26 +20,23 @@ interface ReportRequest {
   readonly verbose: boolean
 }
 
-function commandLine(verb: string, paths: readonly string[], flags: readonly (string | false | undefined)[]): string {
-  return printable(['kubefold', verb, ...paths.map(pathArgument), ...flags.filter(Boolean)].join(' '))
-}
-
-/** It repeats the paths and flags, so that it works as printed. The installed command may suggest `--fix` instead of `--find-fixes`. */
+/** The installed command may suggest `--fix` instead of `--find-fixes`. */
 function nextStepOf(report: Report, options: RunOptions, { failOn, verbose }: ReportRequest): string | undefined {
-  const { paths, runs, isSelfContained } = options
-  const seedFlag = options.seed !== DEFAULT_SEED && `--seed=${options.seed}`
-  if (awaitsFixSearch(report)) {
-    const flags = [
-      seedFlag,
-      failOn && `--fail-on=${failOn}`,
-      isSelfContained && '--self-contained',
-      runs !== undefined && `--runs=${runs}`,
-      verbose && '--verbose',
-    ]
-    return `${FIND_FIXES_PURPOSE}: ${commandLine('check', paths, [...flags, '--find-fixes'])}`
-  }
-  if (!isReadyForRisks(report)) return undefined
-  return `${FIND_RISKS_PURPOSE}: ${commandLine('risks', paths.length > 0 ? paths : ['.'], [seedFlag])}`
+  const suggested = suggestedCommandOf(report)
+  if (!suggested) return undefined
+  const { paths, seed, runs, isSelfContained } = options
+  const seedFlags = seed === DEFAULT_SEED ? [] : [`--seed=${seed}`]
+  const checkFlags = [
+    failOn && `--fail-on=${failOn}`,
+    isSelfContained && '--self-contained',
+    runs !== undefined && `--runs=${runs}`,
+    verbose && '--verbose',
+  ].filter((flag) => typeof flag === 'string')
+  const line =
+    suggested.command === 'check'
+      ? commandLineOf(suggested, paths, [...seedFlags, ...checkFlags])
+      : commandLineOf(suggested, paths.length > 0 ? paths : ['.'], seedFlags)
+  return `${suggested.purpose}: ${printable(line)}`
 }
 
 export function printReport(files: FileTree, options: RunOptions, request: ReportRequest): CommandResult {

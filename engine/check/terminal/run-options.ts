@@ -7,7 +7,6 @@ import { type Config, DEFAULT_CONFIG } from '../model/config.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { relative } from '../model/paths.ts'
 import type { RunOptions } from '../options.ts'
-import { DEFAULT_PAGE } from '../specs/link.ts'
 
 export const DEFAULT_SEED = 1
 
@@ -39,5 +38,6 @@ export const runOptionsOf = (files: FileTree, { paths, seed, runs, isSelfContain
   scenarios: undefined,
   isStatic: false,
   forbidsAssumptions: false,
-  page: DEFAULT_PAGE,
+  // The engine does not know the address of the site that it runs in.
+  page: undefined,
 })

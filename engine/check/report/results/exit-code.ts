@@ -4,6 +4,7 @@
  * The outcome is settled here once. The exit code and every format read that value.
  */
 
+import { EXIT } from '../../../std/exit-codes.ts'
 import { isConditionalVerdict, withoutConditionalPass } from '../../findings/checks/check-conditional.ts'
 import type { Finding } from '../../model/finding.ts'
 import { levelOf } from '../../model/finding-level.ts'
@@ -59,7 +60,7 @@ export function outcomeOf(report: Report, threshold: FailureThreshold = {}): Out
   return failsOnWarning ? 'failed' : runVerdictOf(report).outcome
 }
 
-export const EXIT_CODES = { passed: 0, failed: 1, inconclusive: 4 } as const
+export const EXIT_CODES = { passed: EXIT.ok, failed: EXIT.failed, inconclusive: EXIT.inconclusive } as const
 
 export function exitCodeOf(report: Report, options: ExitOptions = {}): number {
   const outcome = outcomeOf(report, options)

@@ -1,4 +1,5 @@
-/** Decides which command a text report suggests in its last line. The host writes that command, because it knows the flags. */
+/** Decides which command a text report suggests in its last line. The host adds the user's paths and flags, so that it works as printed. */
+import { pathArgument } from '../../../std/shell-word.ts'
 import { awaitsAnswer } from '../../model/grade.ts'
 import { kindInTitle } from '../../model/identity.ts'
 import type { Report } from '../../model/report.ts'
@@ -6,16 +7,28 @@ import { EXIT_CODES, exitCodeOf } from './exit-code.ts'
 import { allFindings } from './findings.ts'
 import { hasFixableFailure } from './fixable.ts'
 
-export const FIND_FIXES_PURPOSE = 'To search for a verified fix'
+export interface SuggestedCommand {
+  readonly purpose: string
+  readonly command: 'check' | 'risks'
+  readonly addedFlags: readonly string[]
+}
 
-export const FIND_RISKS_PURPOSE = 'To test rollouts, drains and the loss of a node'
+export const FIND_FIXES: SuggestedCommand = {
+  purpose: 'To search for a verified fix',
+  command: 'check',
+  addedFlags: ['--find-fixes'],
+}
 
-export const awaitsFixSearch = (report: Report): boolean => !report.fixSearch && hasFixableFailure(report)
+export const FIND_RISKS: SuggestedCommand = {
+  purpose: 'To test rollouts, drains and the loss of a node',
+  command: 'risks',
+  addedFlags: [],
+}
 
 const LONG_RUNNING_KINDS: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet']
 
 /** Errors and questions come first, and scenarios have tested much the same. */
-export const isReadyForRisks = (report: Report): boolean =>
+const isReadyForRisks = (report: Report): boolean =>
   !report.isStatic &&
   exitCodeOf(report) === EXIT_CODES.passed &&
   !allFindings(report).some(awaitsAnswer) &&
@@ -23,3 +36,16 @@ export const isReadyForRisks = (report: Report): boolean =>
   report.applications.some(({ objects }) =>
     objects.some(({ object }) => LONG_RUNNING_KINDS.includes(kindInTitle(object))),
   )
+
+export function suggestedCommandOf(report: Report): SuggestedCommand | undefined {
+  if (report.audited) return undefined
+  if (!report.fixSearch && hasFixableFailure(report)) return FIND_FIXES
+  return isReadyForRisks(report) ? FIND_RISKS : undefined
+}
+
+/** @param flags The user's flags that the command repeats, already quoted for a shell. */
+export const commandLineOf = (
+  { command, addedFlags }: SuggestedCommand,
+  paths: readonly string[],
+  flags: readonly string[],
+): string => ['kubefold', command, ...paths.map(pathArgument), ...flags, ...addedFlags].join(' ')

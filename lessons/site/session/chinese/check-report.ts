@@ -43,9 +43,6 @@ const SENTENCES: Patterns = {
     '以替身程序（stand-in）运行：立即启动，监听各个端口，探针也都能通过',
   'Explore it moment by moment, without a server, in the report that --report FILE.html writes.':
     '--report FILE.html 生成的报告可以逐个时刻查看这次运行，不需要服务器。',
-  'Replay it in the browser: {}': '在浏览器中回放：{}',
-  'The link contains the objects and files from {}.': '链接中包含来自{}的对象和文件。',
-  'It opens only while `kubefold course` is running.': '只有 `kubefold course` 正在运行时，它才能打开。',
   'Add --fix to write these changes.': '加上 --fix 可以把这些改动写入文件。',
   'To search for a verified fix: {}': '要搜索经过验证的修复方案，请运行：{}',
   'To test rollouts, drains and the loss of a node: {}': '要测试滚动更新、节点腾空和节点故障，请运行：{}',

@@ -187,6 +187,9 @@ const PHRASES: Patterns = {
   '--runs must be from 1 to {}': '--runs 必须在 1 到{}之间',
   '{} cannot be combined with {}, {}. Remove one of the two': '{}不能与{}同时使用，请去掉其中一个',
   '{} needs the kubefold that you install on your computer. {*}': '{}需要安装在你电脑上的 kubefold。{}',
+  'This report mentions {}, for which you need the kubefold that you install on your computer.':
+    '这份报告提到的{}需要安装在你电脑上的 kubefold。',
+  '{} needs the kubefold that you install on your computer.': '{}需要安装在你电脑上的 kubefold。',
   'init needs the kubefold that you install on your computer to write a file. Here, run: {}':
     '只有安装在你电脑上的 kubefold 才能用 init 写文件。在这里请运行：{}',
   'In the project, "Run the trials" runs them.': '在实战项目中，可以用“开始考验”运行这些场景。',
