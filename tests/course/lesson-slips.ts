@@ -31,7 +31,7 @@ function progressIn({ steps }: Lesson, history: History, clicked?: number): Prog
   const inputs = inputsOf(history)
   const last = inputs.findLast((input) => input.type === 'run')!
   const attention = { [actionKey(last.action, last.at)]: { clicked, inView: [] } }
-  return progressOf(inputs, history.world.now, { steps, attention })
+  return progressOf(inputs, { steps, attention })
 }
 
 function play({ steps, histories }: Lesson, history: History, index: number, step = steps[index]!): History {

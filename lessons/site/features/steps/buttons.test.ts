@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
 import { fileIn, pathOf } from '../../session/worker/home.ts'
 import '../../session/worker/lazy/chinese.ts'
-import { applyAction, enter } from '../../session/worker/session.ts'
+import { applyAction, enter, undo } from '../../session/worker/session.ts'
 import { APPEND, after, PHASE, pressButton, RUN, steps, wait } from './fixtures.ts'
 import { inputsOf } from './worker/inputs.ts'
 import { progressOf } from './worker/progress.ts'
@@ -18,7 +18,7 @@ function press(reader, step, essay = steps) {
 const pressAll = (session, ...pressed) => pressed.reduce((reader, step) => press(reader, step), readerOf(session))
 const typed = ({ session }) => inputsOf(session.history).flatMap((input) => input.typed ?? [])
 const outputsOf = ({ session: { history }, attention }, essay = steps) =>
-  progressOf(inputsOf(history), history.world.now, { steps: essay, attention }).outputs
+  progressOf(inputsOf(history), { steps: essay, attention }).outputs
 const essayOf = (...commands) => commands.map((command) => ({ type: 'command', command, output: '' }))
 
 test('a button runs the steps that were left out, with their pauses and files', () => {
@@ -75,6 +75,17 @@ test('a step that only looks runs again in the same cluster, until a later step 
   expect(typed(pressAll(after(), 2, 2))).toEqual([RUN, PHASE, PHASE])
   expect(typed(pressAll(after(), 4, 2))).toEqual([RUN, PHASE])
 })
+
+test('one Undo takes back the return to an earlier step, together with its command', () => {
+  const later = pressAll(after(), 4)
+  const earlier = press(later, 2)
+  expect(earlier.preparation).toEqual({ type: 'start-again' })
+  expect(undo(earlier.session).history.actions).toEqual(later.session.history.actions)
+  expect(typed({ session: undo(wait(enter(earlier.session, ['ls']))) })).toEqual([RUN, PHASE])
+})
+
+test('a step that the reader has just typed twice is not their own work, so a button can return to an earlier step', () =>
+  expect(typed(pressAll(after(RUN, 20_000, APPEND, APPEND), 2))).toEqual([RUN, PHASE]))
 
 test('the cluster starts again if a typed step has jumped over another', () =>
   expect(typed(pressAll(after(APPEND), 5))).toEqual([RUN, PHASE, APPEND, 'ssh node-1 hostname']))
@@ -173,11 +184,6 @@ test('a later change is not named as the cause of an earlier difference', () => 
 test("a Chinese page translates the live output of kubefold's own commands", () => {
   const essay = essayOf('poweroff node-1')
   const { session, attention } = press(readerOf(after()), 0, essay)
-  const { outputs } = progressOf(
-    inputsOf(session.history),
-    session.history.world.now,
-    { steps: essay, attention },
-    true,
-  )
+  const { outputs } = progressOf(inputsOf(session.history), { steps: essay, attention }, true)
   expect(outputs[0].text).toMatch(/node-1.*\p{sc=Han}/u)
 })

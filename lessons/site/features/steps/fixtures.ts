@@ -30,8 +30,7 @@ export const after = (...lines: readonly (string | number)[]) =>
     (now, line) => (typeof line === 'number' ? wait(now, line) : wait(enter(now, [line]))),
     newSession(START),
   )
-export const progress = ({ history }: Session) =>
-  progressOf(inputsOf(history), history.world.now, { steps, attention: {} })
+export const progress = ({ history }: Session) => progressOf(inputsOf(history), { steps, attention: {} })
 
 /** A reader's session, and the steps whose buttons have entered its commands. */
 export interface Reader {

@@ -15,7 +15,7 @@ export type LessonStep =
   | { readonly type: 'pause'; readonly millis: number }
   | ({ readonly type: 'file' } & LessonFile)
 
-/** `skipped`: it changes something, and the reader has gone past it. */
+/** `skipped`: it changes something, and the reader has gone past it. A pause is always `open`. */
 export type StepState = 'open' | 'done' | 'skipped'
 
 /** Something that the reader has changed, and that the essay has not. `order` is a step that ran too soon. */
@@ -41,7 +41,7 @@ export type Slip = { readonly step: number } & (
   | { readonly type: 'passed' }
   /** A command that is not in the essay has asked for an object that `step` creates. */
   | { readonly type: 'notCreated' }
-  | { readonly type: 'early'; readonly millis: number; readonly hasEffect: boolean }
+  | { readonly type: 'early'; readonly hasEffect: boolean }
   /** `noticedAt` is the later step that has gone wrong because of it. */
   | { readonly type: 'mistyped'; readonly typed: string; readonly hasEffect: boolean; readonly noticedAt?: number }
   /** The command has shown something else than the step would, which the reader may have wanted. */
@@ -112,6 +112,8 @@ export interface CatchUpRequest {
   readonly runsStep?: boolean
   /** The reader has changed nothing, so the files that later steps have written need not be kept. */
   readonly hasNoOwnWork?: boolean
+  /** The page enters the command of that step next, and one Undo takes back both. */
+  readonly precedesCommand?: boolean
 }
 
 /** The folder in which catching up keeps the reader's versions of the lesson's files. */

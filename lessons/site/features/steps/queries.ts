@@ -15,7 +15,7 @@ import { progressOf } from './worker/progress.ts'
 export { previousSessionOf as previousSession } from './worker/previous-session.ts'
 
 export const progress = ({ history, helpSettings }: Cluster, query: ProgressQuery): Progress =>
-  progressOf(inputsOf(history), history.world.now, query, helpSettings?.language !== undefined)
+  progressOf(inputsOf(history), query, helpSettings?.language !== undefined)
 
 type Origin = Pick<StageOrigin, 'preset' | 'seed'>
 

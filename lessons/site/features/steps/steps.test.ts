@@ -37,7 +37,7 @@ function finish(session) {
 
 test('steps are ticked in other spellings, and Undo removes the tick', () => {
   const session = after(' k  run --image "nginx" web', 20_000, "k get po/web -ojsonpath='{.status.phase}'")
-  expect(progress(session)).toMatchObject({ states: ['done', 'done', 'done', 'open', 'open', 'open'], slip: undefined })
+  expect(progress(session)).toMatchObject({ states: ['done', 'open', 'done', 'open', 'open', 'open'], slip: undefined })
   expect(progress(undo(session)).states[2]).toBe('open')
 })
 
@@ -49,7 +49,7 @@ test('steps count in the second terminal and in an ssh session, but not when a p
 
 test('a slip about an unsaved file ends when that file is saved', () => {
   const own: LessonStep[] = [steps[3], { type: 'command', command: 'cat notes.txt', output: 'tea\n' }]
-  const slipOf = ({ history }) => progressOf(inputsOf(history), history.world.now, { steps: own, attention: {} }).slip
+  const slipOf = ({ history }) => progressOf(inputsOf(history), { steps: own, attention: {} }).slip
   const failed = after('cat notes.txt')
   expect(slipOf(failed)).toMatchObject({ type: 'skipped', missing: 0 })
   const saved = applyAction(failed, { type: 'file/saved', terminal: 'main', path: pathOf('notes.txt'), text: 'tea\n' })
@@ -62,7 +62,7 @@ test('catching up works beside an ssh session and a watch, keeps files, replays,
   const caughtUp = finish(beginCatchUp(before, START, { steps, to: 6 }))
   const { world, actions } = caughtUp.history
   expect(actions.slice(0, -1)).toEqual(steps.reduce(playStep, START).actions)
-  expect(progress(caughtUp).states).toEqual(steps.map(() => 'done'))
+  expect(progress(caughtUp).states).toEqual(steps.map(({ type }) => (type === 'pause' ? 'open' : 'done')))
   const texts = ['notes.txt', 'mine.txt', 'my-versions/1/notes.txt'].map((name) => fileIn(world, name))
   expect(texts).toEqual(['tea\nmore\n', 'mine\n', 'edited'])
   const { history } = wait(caughtUp)
@@ -144,7 +144,7 @@ function progressIn(essay, lines, seen = {}) {
   const own = essay
     .map((text) => text.split(' # '))
     .map(([command, output = '', ...codes]) => ({ type: 'command', command, output, exitCodes: codes.map(Number) }))
-  return progressOf(inputsOf(history), history.world.now, { steps: own, attention })
+  return progressOf(inputsOf(history), { steps: own, attention })
 }
 
 test.each([
@@ -265,5 +265,5 @@ test.each([[[]], [['kubectl get nodes']]])('ending a watch with Ctrl-C is no sli
   const { output } = inputsOf(after(command).history)[0]
   const own = [{ type: 'command', command, output }, ...steps]
   const { history } = wait(press(after(...earlier, `${command} -w`, 1000), 'interrupt'))
-  expect(progressOf(inputsOf(history), history.world.now, { steps: own, attention: {} }).slip).toBeUndefined()
+  expect(progressOf(inputsOf(history), { steps: own, attention: {} }).slip).toBeUndefined()
 })

@@ -50,6 +50,8 @@ interface QueuedLine {
 interface Jump {
   readonly last: Fact
   readonly from: () => History | undefined
+  /** It only prepared the command that follows it, so Undo takes back both. */
+  readonly precedesCommand?: boolean | undefined
   /** It happened before the page was loaded. */
   readonly isRestored?: true
 }
@@ -352,13 +354,21 @@ function beforeLastUserAction(history: History): History {
 export const lastJump = ({ jumps, history }: Session): Jump | undefined =>
   jumps?.find(({ last }) => last === history.actions.at(-1)?.fact)
 
+function historyAfterUndo(session: Session): History {
+  const beforeJump = lastJump(session)?.from()
+  if (beforeJump) return beforeJump
+  const history = beforeLastUserAction(session.history)
+  const jump = lastJump({ ...session, history })
+  return (jump?.precedesCommand ? jump.from() : undefined) ?? history
+}
+
 /** Undoes the last action, or a whole catch-up. */
 export function undo(session: Session): Session {
   const { history, undone, catchUp } = session
   if (catchUp) return switchHistory(session, catchUp.from)
   return canUndo(history)
     ? {
-        ...switchHistory(session, lastJump(session)?.from() ?? beforeLastUserAction(history)),
+        ...switchHistory(session, historyAfterUndo(session)),
         undone: [...undone, history],
       }
     : session

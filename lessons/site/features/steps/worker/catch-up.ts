@@ -59,11 +59,11 @@ export function goOn(session: Session, steps: readonly LessonStep[], awaitsComma
 
 function finish(session: Session, played: History, { from, restart }: StepsToRun): Session {
   if (!restart) return drainQueuedLines({ ...session, catchUp: undefined })
-  const { steps, hasNoOwnWork } = restart.request
+  const { steps, hasNoOwnWork, precedesCommand } = restart.request
   const files = hasNoOwnWork ? keptVersionsIn(from.world) : ownFilesOf(from, [restart.initial, played.world], steps)
   // Even without files, the action marks the point from which Undo jumps back.
   const last = { type: 'files/imported', terminal: TERMINAL, files } as const
-  const jumps = [...(session.jumps ?? []), { last, from: () => from }]
+  const jumps = [...(session.jumps ?? []), { last, from: () => from, precedesCommand }]
   return drainQueuedLines({ ...withHistory(session, applyAction(played, last)), catchUp: undefined, jumps })
 }
 

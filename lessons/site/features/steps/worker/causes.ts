@@ -75,8 +75,7 @@ export function slipOfStep(walk: Walk, run: Run, known: KnownCommand): Slip | un
   if (missing || run.state !== 'ended') return missing
   const file = unsavedFor(walk, known).find((index) => !hasOwnVersion(walk, index))
   if (file !== undefined) return { type: 'skipped', step, missing: file, wasTried: false }
-  const millis = remainingWait(walk, run.at, step)
-  if (millis > 0) return { type: 'early', step, millis, hasEffect: known.changes && hasEffect(run) }
+  if (remainingWait(walk, run.at, step) > 0) return { type: 'early', step, hasEffect: known.changes && hasEffect(run) }
   const wait = skippedWait(walk, run, step)
   if (wait) return { type: 'skipped', step, missing: wait.index, wasTried: walk.attempts.has(wait.index) }
   const cause = tracedDeviation(walk, run, known) ?? (outcome === 'failed' ? walk.deviations.at(-1) : undefined)

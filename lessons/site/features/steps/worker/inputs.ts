@@ -1,4 +1,5 @@
 /** Reads from a session what the reader has done: the commands with their output, the saved files, and other changes. */
+
 import type { History } from '#engine/cluster/history.ts'
 import { HOME, type PrintedText } from '#engine/cluster/terminal/terminal.ts'
 import { isIdle } from '#engine/shell/state.ts'
@@ -6,6 +7,7 @@ import { firstSorted, sortedValues } from '#engine/std/sorted.ts'
 import type { LessonFile } from '../../../session/lesson-files.ts'
 import type { TerminalName } from '../../../session/messages.ts'
 import { terminalIn } from '../../../session/worker/session.ts'
+import type { Blocked } from '../model.ts'
 import { exitCodeOf } from './exit-code.ts'
 import { type Comparison, compareWith } from './rehearsal.ts'
 
@@ -120,4 +122,13 @@ export function inputsOf(history: History): readonly Input[] {
     return 'terminal' in fact || fact.type === 'url/fetched' ? [] : [{ type: 'fault', action }]
   })
   return [...runsIn(history, 'main'), ...runsIn(history, 'second'), ...others].sort((a, b) => a.action - b.action)
+}
+
+/** How an unfinished command, or the shell in which it was typed, keeps the reader's own prompt from coming back. */
+export function blockedBy({ state, opener, typed }: Run): Blocked {
+  if (state === 'running') return { by: 'program', command: typed, press: 'interrupt' }
+  const command = opener ?? typed
+  return state === 'incomplete'
+    ? { by: 'quote', command, press: 'interrupt' }
+    : { by: 'shell', command, press: 'endOfInput' }
 }

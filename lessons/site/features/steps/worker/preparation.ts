@@ -12,11 +12,11 @@ import { type Session, terminalIn } from '../../../session/worker/session.ts'
 import { type Blocked, type CatchUpRequest, type LessonStep, OWN_VERSIONS, type ProgressQuery } from '../model.ts'
 import { beginCatchUp, goOn, isUnneededSearch } from './catch-up.ts'
 import { remainingWait } from './causes.ts'
-import { type Input, inputsOf, type Run } from './inputs.ts'
+import { blockedBy, type Input, inputsOf, type Run } from './inputs.ts'
 import { stepsSpelled } from './matching.ts'
 import { freeFolder, nodeAt } from './own-files.ts'
 import { followInputs } from './progress.ts'
-import { type KnownCommand, missingBefore, unsavedFor, type Walk } from './walk.ts'
+import { hasOwnWork, type KnownCommand, missingBefore, unsavedFor, type Walk } from './walk.ts'
 
 export type Preparation =
   | { readonly type: 'blocked'; readonly blocked: Blocked }
@@ -44,9 +44,8 @@ const importedPaths = ({ actions }: History): readonly string[] =>
     .flatMap(({ fact }) => (fact.type === 'files/imported' ? fact.files : []))
     .flatMap(({ path }) => (path.startsWith(`${OWN_VERSIONS}/`) ? [] : path))
 
-/** A step that ran too soon is the only deviation that is not the reader's own work. */
-const hasOwnWork = ({ deviations }: Walk, history: History): boolean =>
-  importedPaths(history).length > 0 || deviations.some(({ type }) => type !== 'order')
+const hasWorkOrImports = (walk: Walk, history: History): boolean =>
+  hasOwnWork(walk) || importedPaths(history).length > 0
 
 /** If the steps replace a file that the reader may have written, a copy of it is saved first. */
 function goOnKeepingFiles(
@@ -60,7 +59,7 @@ function goOnKeepingFiles(
     const text = nodeAt(history.world, `${HOME}/${name}`)?.text
     const isOfLesson = walk.steps.some((step) => step.type === 'file' && step.name === name && step.text === text)
     // Steps also edit the lesson's files, as with `sed -i`, so a mere difference does not make a file the reader's.
-    if (text === undefined || isOfLesson || !hasOwnWork(walk, history)) return []
+    if (text === undefined || isOfLesson || !hasWorkOrImports(walk, history)) return []
     return { type: 'file', name: `${freeFolder(history.world)}/${name}`, text } as const
   })
   return { type: 'go-on', steps: [...copies, ...steps], awaitsCommand, keptFiles: copies.map(({ name }) => name) }
@@ -100,14 +99,6 @@ function stepsToGoOn(walk: Walk, target: KnownCommand, now: number): readonly Le
   return millis > 0 ? [{ type: 'pause', millis }, ...steps] : steps
 }
 
-function blockedBy(run: Run): Blocked {
-  const command = run.opener ?? run.typed
-  if (run.state === 'incomplete') return { by: 'quote', command, press: 'interrupt' }
-  return run.state === 'running'
-    ? { by: 'program', command: run.typed, press: 'interrupt' }
-    : { by: 'shell', command, press: 'endOfInput' }
-}
-
 /** What holds the main terminal, if anything does. */
 export function blockingCommandIn(history: History): Blocked | undefined {
   const run = unfinishedRun(history, inputsOf(history), 'main')
@@ -126,7 +117,7 @@ export function preparationFor(history: History, query: ProgressQuery, step: num
     if (running.index === step) return { type: 'already-running' }
     return goOnKeepingFiles(walk, history, stepsBetween(walk, running.index, target), true)
   }
-  const losesNothing = !hasOwnWork(walk, history) && !unfinishedRun(history, inputs, 'second')
+  const losesNothing = !hasWorkOrImports(walk, history) && !unfinishedRun(history, inputs, 'second')
   if (losesNothing && isOffThePath(walk, step)) return { type: 'start-again' }
   return goOnKeepingFiles(walk, history, stepsToGoOn(walk, target, history.world.now), false)
 }
@@ -138,6 +129,7 @@ export function beginPreparation(
   request: CatchUpRequest,
   start: () => History,
 ): Session {
-  if (preparation.type === 'start-again') return beginCatchUp(session, start(), { ...request, hasNoOwnWork: true })
+  if (preparation.type === 'start-again')
+    return beginCatchUp(session, start(), { ...request, hasNoOwnWork: true, precedesCommand: true })
   return preparation.type === 'go-on' ? goOn(session, preparation.steps, preparation.awaitsCommand) : session
 }

@@ -1,9 +1,9 @@
 /** Derives the state of each step, and the reader's last slip, from the session. It is therefore also right after Undo or a share link. */
 import { actionKey, OWN_VERSIONS, type Progress, type ProgressQuery, type Slip, type StepState } from '../model.ts'
 import { followRun } from './follow-run.ts'
-import type { Input, Run } from './inputs.ts'
+import { blockedBy, type Input, type Run } from './inputs.ts'
 import { liveOutputsOf } from './live-outputs.ts'
-import { beginWalk, endOfPause, missingBefore, type Walk } from './walk.ts'
+import { beginWalk, hasOwnWork, missingBefore, type Walk } from './walk.ts'
 
 const isSameFile = (step: Walk['steps'][number], { name, text }: Walk['saved'][number]): boolean =>
   step.type === 'file' && step.name === name && step.text.trim() === text.trim()
@@ -16,26 +16,20 @@ const lasts = (slip: Slip | undefined): boolean =>
 const followsFromTypo = (slip: Slip | undefined, earlier: Slip | undefined): boolean =>
   earlier?.type === 'mistyped' && earlier.hasEffect && slip?.type === 'differs' && slip.step === earlier.step
 
-function statesOf(walk: Walk, now: number): readonly StepState[] {
+function statesOf(walk: Walk): readonly StepState[] {
   const skipped = missingBefore(walk, walk.tried).map(({ index }) => index)
   return walk.steps.map((step, index) => {
     if (step.type === 'file') return walk.saved.some((file) => isSameFile(step, file)) ? 'done' : 'open'
-    if (step.type === 'pause') return (endOfPause(walk, index) ?? Number.POSITIVE_INFINITY) <= now ? 'done' : 'open'
     return walk.done.has(index) ? 'done' : skipped.includes(index) ? 'skipped' : 'open'
   })
 }
 
 /** Taking a repeat back starts the cluster again, which must not remove unasked what the reader has made or kept. */
-function withoutLoss({ deviations, done, position }: Walk, slip: Slip | undefined): Slip | undefined {
-  const since = done.get(position)?.run.action ?? -1
-  const hasOwnWork = deviations.some(({ type, action }) => type !== 'order' && (type !== 'repeat' || action < since))
-  return slip?.type === 'repeated' && hasOwnWork ? { ...slip, undoneBefore: [] } : slip
-}
+const withoutLoss = (walk: Walk, slip: Slip | undefined): Slip | undefined =>
+  slip?.type === 'repeated' && hasOwnWork(walk) ? { ...slip, undoneBefore: [] } : slip
 
-function obstacleOf({ state, opener, terminal }: Run): Progress['obstacle'] {
-  if (state === 'running' || state === 'incomplete') return { terminal, press: 'interrupt' }
-  return opener ? { terminal, press: 'endOfInput' } : undefined
-}
+const holdsTerminal = ({ state, opener }: Run): boolean =>
+  state === 'running' || state === 'incomplete' || opener !== undefined
 
 const asksForHelp = ({ typed }: Run): boolean => /^\s*(why|hint|help)\b/.test(typed)
 
@@ -79,13 +73,14 @@ export function followInputs(inputs: readonly Input[], { steps, attention }: Pro
   return { ...last, walk, lastRun }
 }
 
-export function progressOf(inputs: readonly Input[], now: number, query: ProgressQuery, isChinese = false): Progress {
+export function progressOf(inputs: readonly Input[], query: ProgressQuery, isChinese = false): Progress {
   const { walk, lastRun, slip, slipAction } = followInputs(inputs, query)
   return {
     slip: withoutLoss(walk, slip),
     slipAction,
-    obstacle: lastRun && obstacleOf(lastRun),
-    states: statesOf(walk, now),
+    obstacle:
+      lastRun && holdsTerminal(lastRun) ? { terminal: lastRun.terminal, press: blockedBy(lastRun).press } : undefined,
+    states: statesOf(walk),
     outputs: liveOutputsOf(walk, isChinese),
     reached: walk.tried + 1,
     next: walk.position + 1,

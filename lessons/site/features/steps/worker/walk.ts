@@ -104,3 +104,12 @@ export function endOfPause(walk: Walk, pause: number, timeOf = (run: Run) => run
     .slice(start.index, pause + 1)
     .reduce((at, step) => at + (step.type === 'pause' ? step.millis : 0), timeOf(run))
 }
+
+/**
+ * Whether the reader has changed something that would be lost if the cluster started again. A step that ran too soon is not their own
+ * work. Nor is a repeated step, unless they have kept it by going on to a later step.
+ */
+export function hasOwnWork({ deviations, done, position }: Walk): boolean {
+  const lastStepAction = done.get(position)?.run.action ?? -1
+  return deviations.some(({ type, action }) => type !== 'order' && (type !== 'repeat' || action < lastStepAction))
+}
