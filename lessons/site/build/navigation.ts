@@ -17,7 +17,7 @@ export const MANUAL_ID = 'docs'
 
 export const NAVIGATION: readonly (NavigationLink | NavigationMenu)[] = [
   { id: 'study-paths', en: 'Paths', 'zh-cn': '学习路线' },
-  { id: 'skills', en: 'Practice', 'zh-cn': '巩固练习' },
+  { id: 'skills', en: 'Practice', 'zh-cn': '巩固所学' },
   { id: 'playground', en: 'Playground', 'zh-cn': '练习场' },
   { id: 'checks', en: 'Checks', 'zh-cn': '检查' },
   {

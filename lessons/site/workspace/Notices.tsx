@@ -57,7 +57,7 @@ export function SessionNotice({ strings }: { readonly strings: Strings }) {
     (loadError ? strings[LOAD_ERROR_MESSAGES[loadError]] : aboutSession)
   if (message === undefined) return null
   return (
-    <div class="notice" role="status">
+    <div class={message === strings.restored ? 'notice restored' : 'notice'} role="status">
       <p>{message}</p>
       {isOutdated && <StartOver label={strings.startOver} />}
       <button type="button" onClick={dismissNotice}>

@@ -7,6 +7,8 @@ interface MenuLesson {
   readonly exercise: string
   /** The ids of the paths that have it. */
   readonly paths: readonly string[]
+  /** Marks a lesson of the core path. */
+  readonly label?: string | undefined
 }
 
 export interface MenuModule {
@@ -23,12 +25,12 @@ function elementWith<Tag extends keyof HTMLElementTagNameMap>(
   return element
 }
 
-function lessonItem({ title, path, exercise }: MenuLesson): HTMLElement {
+function lessonItem({ title, path, exercise, label }: MenuLesson): HTMLElement {
   const link = elementWith('a', title)
   link.href = path
   link.dataset.exercise = exercise
   if (path === location.pathname) link.ariaCurrent = 'page'
-  return elementWith('li', link)
+  return elementWith('li', link, ...(label ? [elementWith('small', label)] : []))
 }
 
 function moduleSection({ title, lessons }: MenuModule): HTMLElement {
