@@ -88,7 +88,7 @@ const COMMENTS = {
     '# kubefold 无法运行你的镜像。请把启动时间改成实际值。',
   ),
   modelledImages: bilingual(
-    '# To try a slower program, remove the "# " on the next line.',
+    '# For a slower program, remove the next "# ".',
     '# 要尝试启动较慢的程序，请删除下一行开头的“# ”。',
   ),
   faults: bilingual('# One fault, in the first five seconds.', '# 在前 5 秒内注入一个故障。'),
@@ -113,7 +113,8 @@ function expectationLines({ service, workloads }: ServedService, url: string, la
     `- name: ${yamlScalar(bilingual(english, chinese)[language])}`
   const answers = `answers(${celString(url)})`
   const pods = `pods.labelled(${celString(selectorText(selectorOfLabels(service.object.spec.selector!)))})`
-  const finishes = [nameLine('The release finishes', '发布能够完成'), '  eventually: rolledOut()']
+  // With `eventually`, the run would end before the last old Pod has stopped.
+  const finishes = [nameLine('The release finishes', '发布能够完成'), '  stable: rolledOut()', '  for: 1m']
   if (workloads.every((workload) => isSingleInstance(workload, url)))
     return [
       COMMENTS.onePod[language],

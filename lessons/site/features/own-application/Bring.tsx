@@ -35,7 +35,7 @@ const SHOWN_PROBLEMS = 3
 async function bring(given: DroppedItems | 'template', { language, template }: BringProps): Promise<Brought> {
   const read = given === 'template' ? undefined : await readDropped(given, language)
   const files = read ? broughtFiles(read.files) : templateFiles(template)
-  return { ...(await ownWorker.call.offerFor(files)), files, remarks: read?.remarks ?? [] }
+  return { ...(await ownWorker.call.offerFor(files, language)), files, remarks: read?.remarks ?? [] }
 }
 
 interface ServicesProps {
@@ -56,7 +56,7 @@ function Services({ brought: { services, problems, remarks }, language, onChoose
         </button>
       ))}
       {problems.slice(0, SHOWN_PROBLEMS).map((problem) => (
-        <p key={problem} lang="en">{`${problem.file}:${problem.line}: ${problem.message}`}</p>
+        <p key={problem}>{`${problem.file}:${problem.line}: ${problem.message}`}</p>
       ))}
       {unlisted > 0 && <p>{OWN_STRINGS[language].moreProblems(unlisted)}</p>}
       {remarks.map((remark) => (

@@ -43,7 +43,7 @@ export function EditCheck({ source, language, tools, onChange, onAttack }: EditC
     if (error !== undefined) return strings.unreadable(error)
     if (!problem) return prose(strings.readCheck)
     const place = `${problem.file}:${problem.line}`
-    return [PROMISE_STRINGS[language].undecidedAt(place), !cited && <small lang="en">{problem.message}</small>]
+    return [PROMISE_STRINGS[language].undecidedAt(place), !cited && <small>{problem.message}</small>]
   }
   return (
     <Card

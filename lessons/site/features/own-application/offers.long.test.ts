@@ -44,7 +44,7 @@ test('only a Service with a port and a workload is offered', () => {
 })
 
 test('an error in a file is named with its place', () => {
-  expect(offerFor({ 'app.yaml': 'apiVersion: v1\nkind: Service\nmetadata: a: b\n' })).toMatchObject({
+  expect(offerFor({ 'app.yaml': 'apiVersion: v1\nkind: Service\nmetadata: a: b\n' }, 'en')).toMatchObject({
     services: [],
     problems: [{ file: 'app.yaml', line: 3 }],
   })
@@ -121,13 +121,18 @@ test('a single database only has to recover', () => {
     "answers('cache:6379')",
     '5m',
   ])
-  expect(others).toMatchObject([{ eventually: 'rolledOut()' }])
+  expect(others).toMatchObject([{ stable: 'rolledOut()' }])
 })
 
 test('a DaemonSet is not drained, and one that is updated by hand gets no release', () => {
   const daemon = workload('web', NGINX, { kind: 'DaemonSet', spec: { updateStrategy: { type: 'OnDelete' } } })
   const spec = specOf(daemon, service('web', [{ port: 80 }]))
   expect([spec.faults.kinds, spec.steps]).toEqual([['PodDeletion'], undefined])
+})
+
+test('the Chinese page gets a problem in Chinese', () => {
+  const source = sourceOf({ 'app.yaml': WEB.replace('nginx:1.27', 'nginx:9.99') })
+  expect(readOwnPromise(source, 'zh-cn').message).toMatch(/无法拉取.*请改正标签/)
 })
 
 test.each([

@@ -40,7 +40,7 @@ function load(files: FileTree) {
   return { config, applications, ranked: rankApplications(files, applications), errors: allFindings.filter(isError) }
 }
 
-export function offerFor(files: Files): Offer {
+export function offerFor(files: Files, language: Language): Offer {
   const { ranked, errors } = load(memoryFiles(files))
   const services = ranked.flatMap(({ path, manifests }, application) =>
     servedServicesOf(manifests).map(({ service, workloads }, position) => ({
@@ -51,7 +51,7 @@ export function offerFor(files: Files): Offer {
       workloads: workloads.map(({ manifest }) => titleOf(manifest)),
     })),
   )
-  return { services, problems: errors.map(problemOf) }
+  return { services, problems: errors.map((error) => problemOf(error, language)) }
 }
 
 /** The learner may already have a Check of that name, which a copy of the download must not replace. */

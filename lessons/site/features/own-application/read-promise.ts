@@ -7,6 +7,7 @@ import { bundledEnvironment } from '#engine/library/check-controllers.ts'
 import { budgetOf } from '#exercises/promises/read.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
+import { translateCheck } from '../../session/chinese/check.ts'
 import { OWN_STRINGS } from './strings.ts'
 
 export interface CitedProblem {
@@ -21,10 +22,12 @@ export interface OwnPromise {
   readonly budget: AttackBudget
 }
 
-export function problemOf(finding: Finding): CitedProblem {
+/** A sentence for which the terminal has no translation stays English. */
+export function problemOf(finding: Finding, language: Language): CitedProblem {
   const { file, line } = finding.place
-  const sentence = headline(finding).replace(/[^.?]$/, '$&.')
-  return { file, line, message: `${sentence} ${finding.fix ?? ''}`.trim() }
+  const shown = (english: string): string => (language === 'en' ? english : translateCheck(english))
+  const sentence = shown(headline(finding)).replace(/[^.?。？]$/, '$&.')
+  return { file, line, message: `${sentence} ${shown(finding.fix ?? '')}`.trim() }
 }
 
 /** It deploys the manifests, so an application that does not become ready is a problem too. */
@@ -34,7 +37,7 @@ export function readOwnPromise(source: CheckSource, language: Language): OwnProm
   if ('findings' in deployed) {
     const { findings } = deployed
     const reason = findings.find(isError) ?? findings.find(({ isInconclusive }) => isInconclusive) ?? findings[0]
-    return reason ? problemOf(reason) : { file: source.path, line: 1, message: strings.cannotRun }
+    return reason ? problemOf(reason, language) : { file: source.path, line: 1, message: strings.cannotRun }
   }
   const { check, locate } = deployed
   const problemAt = (field: string, message: string): CitedProblem => {
