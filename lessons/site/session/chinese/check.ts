@@ -331,3 +331,9 @@ export function translateCheck(text: string): string {
   const link = FINAL_LINK.exec(text)?.[0] ?? ''
   return translateLine(text.slice(0, text.length - link.length)) + link
 }
+
+/** For the headline of a finding without its place. The book knows a headline only as a phrase, so this gives it a place to stand behind. */
+export function translateCheckPhrase(headline: string): string {
+  const place = 'file:1: '
+  return translateCheck(place + headline).replace(place, '')
+}
