@@ -26,6 +26,12 @@ test('an attack begins by waiting for a move, which adds its fault at the presen
   expect(moves.map(faultsAfter)).toEqual([[FAULT]])
 })
 
+test('the time also waits in a cluster in which nothing happens by itself', () => {
+  const { frames, ...rest } = brokenRun()
+  const run = { ...rest, markers: [], frames: { ...frames, violationFrame: undefined } }
+  expect(firstState({ run })).toMatchObject({ time: 0, mode: 'waiting', phase: 'open' })
+})
+
 test('a stored attack plays at once, and offers no move beyond the budget', () => {
   expect(firstState({ faults: [FAULT] })).toMatchObject({ mode: 'playing', phase: 'watching', moves: [] })
 })

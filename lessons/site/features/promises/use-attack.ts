@@ -50,8 +50,10 @@ export function useAttack(setting: AttackSetting): AttackState {
   // If nothing happens by itself, every moment is like the first.
   const isSteady = run.markers.length === 0 && violationFrameOf(run) === undefined
   const first: Clock =
-    isSteady || faults.length > 0 ? { time: 0, mode: 'playing' } : { time: openingTimeOf(run, budget), mode: 'waiting' }
-  const [{ time, mode }, setClock] = useClock(isPending || isSteady ? undefined : pace, first, isHeld)
+    faults.length > 0
+      ? { time: 0, mode: 'playing' }
+      : { time: isSteady ? 0 : openingTimeOf(run, budget), mode: 'waiting' }
+  const [{ time, mode }, setClock] = useClock(isPending ? undefined : pace, first, isHeld)
   const [latest, setLatest] = useState<Move>()
   const frame = frameAtInstant(run, time)
   const isBroken = !isPending && frame >= (violationFrameOf(run) ?? Number.POSITIVE_INFINITY)
