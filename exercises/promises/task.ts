@@ -55,7 +55,7 @@ export interface PromiseTask {
   /** The Check, and the manifests before the repair. */
   readonly files: Files
   readonly editable: readonly string[]
-  /** The Check with only its first expectation, because the others stay hidden until they break. Absent in the mode `words`. */
+  /** The Check with only its first expectation, because the others would give the attack away. Absent in the mode `words`. */
   readonly shownCheck?: string | undefined
   /** The files that the author's repair changes. */
   readonly solution: Files

@@ -32,6 +32,8 @@ export interface FailedRun {
 export interface Rematch {
   /** They are aimed at the Pods and nodes of the repaired cluster. */
   readonly faults: readonly PlannedFault[]
+  /** The names of the targets that the repair has removed, each with the one that is hit in its place. */
+  readonly redirections: readonly { readonly former: string; readonly target: string }[]
   /** What the same attack did before the repair. */
   readonly before: RecordedRun
 }
@@ -151,12 +153,20 @@ function breakingAttackOf(opened: OpenedSource): { readonly plan: RunPlan; reado
   return attackWith(opened.plan) ?? attackWith(foundPlan(opened))
 }
 
+const withoutNamespace = (target: string): string => target.slice(target.indexOf('/') + 1)
+
 export function rematchOf(opened: OpenedSource, repaired: CheckSource): Rematch | undefined {
   const { source, host } = opened
   const attack = breakingAttackOf(opened)
   if (!attack) return undefined
-  const faults = aimedAt(repaired, retargetPlan(source, attack.plan, repaired, host), host)
-  return { before: attack.playback.untried, faults }
+  const retargeted = retargetPlan(source, attack.plan, repaired, host)
+  const faults = aimedAt(repaired, retargeted, host)
+  const redirections = faults.flatMap(({ target }, index) =>
+    target === retargeted.faults[index]!.target
+      ? []
+      : { former: withoutNamespace(attack.plan.faults[index]!.target), target: withoutNamespace(target) },
+  )
+  return { before: attack.playback.untried, faults, redirections }
 }
 
 /** The change that kubefold suggests against the attack that breaks the source. */

@@ -39,6 +39,8 @@ export interface AttackProps {
   readonly heading?: Heading | undefined
   /** The run of the same faults before a repair. The chart shows both, and the time then waits for no further fault. */
   readonly before?: RecordedRun | undefined
+  /** A fault has another target than it had in `before`. */
+  readonly isRedirected?: boolean
   readonly actions: ComponentChildren
   /** They replace `actions` as soon as the learner has seen these faults break the promise. */
   readonly actionsWhenBroken?: ComponentChildren
@@ -82,10 +84,12 @@ function headingOf(props: BoardProps, state: AttackState): Heading {
   }
 }
 
-function statusOf({ setting: { language, budget }, faults, before }: BoardProps, { phase }: AttackState): string {
+function statusOf({ setting, faults, before, isRedirected }: BoardProps, { phase }: AttackState): string {
+  const { language, budget } = setting
   const strings = PROMISE_STRINGS[language]
   if (phase === 'broken' && faults.length > 0) return strings.youBrokeIt
-  if (before) return phase === 'ended' ? strings.heldThisTime : strings.sameAttack
+  if (before && phase === 'ended') return strings.heldThisTime
+  if (before) return isRedirected ? strings.similarAttack : strings.sameAttack
   return strings.faultsLeft(budget.max - faults.length)
 }
 

@@ -38,15 +38,14 @@ export function FailedRepair({ setting, trial, failure, isChanged, actions }: Fa
   const { source = setting.source, isInstallation, ...playback } = failure
   const { failures, repairFailed } = PROMISE_STRINGS[setting.language]
   const ofChange = playback.plan.faults.length > 0 ? failures.underAttack : failures.withoutFault
-  const obstacle = trial.counterexample ? undefined : obstacleOf(trial)
-  // A warning may be about an object that the search has assumed, and that the played installation does not have.
-  const isRelevant = !isInstallation || obstacle?.severity === 'error'
+  // A played installation has its own cause, which the finding of the search would only repeat.
+  const obstacle = trial.counterexample || isInstallation ? undefined : obstacleOf(trial)
   return (
     <Counterexample
       setting={{ ...setting, source, ...(isInstallation && { labels: undefined, showsConditions: false }) }}
       verdictText={isChanged ? repairFailed : undefined}
       preface={isChanged ? (isInstallation ? failures.neverReady : ofChange) : failures.unchanged}
-      note={obstacle && isRelevant ? findingText(obstacle) : undefined}
+      note={obstacle && findingText(obstacle)}
       {...{ playback, actions }}
     />
   )

@@ -6,6 +6,8 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import { unique } from '#engine/std/lists.ts'
+import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'
 import { useAnswer } from '../player/connection.ts'
 import { Waiting } from '../player/parts.tsx'
@@ -47,12 +49,14 @@ export function Kept({ setting, askRematch, bound, editAction }: KeptProps): JSX
   const kinds = budget.kinds.map(({ kind, description }) => `${strings.verbs[kind]} · ${description[language]}`)
   const skipped = bound.type === 'tried-cases' ? strings.skipped : undefined
   const tried = textPanes(strings.tried, scope, strings.cases, ...kinds, skipped)
-  const lead = rematch ? strings.rematch(bound.count) : scope
+  const redirections = (rematch?.redirections ?? []).map(({ former, target }) => strings.redirected(former, target))
+  const lead = rematch ? prose([strings.rematch(bound.count), ...unique(redirections)].join(' ')) : scope
   return (
     <Attack
       setting={{ ...setting, panes: [...tried, ...panes] }}
       heading={rematch || faults.length === 0 ? { verdict, lead } : undefined}
       before={rematch?.before}
+      isRedirected={redirections.length > 0}
       {...{ faults, setFaults, actions }}
     />
   )

@@ -14,7 +14,7 @@ import { CureHint } from './CureHint.tsx'
 import { FailedRepair, useFailure } from './FailedRepair.tsx'
 import { hintsOfCard } from './hints.tsx'
 import { Kept } from './Kept.tsx'
-import { applicationFiles, filesPane } from './panes.tsx'
+import { applicationFiles, filesPane, textPanes } from './panes.tsx'
 import { SEED, type StageProps } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 import { findingText, headingOfTrial, obstacleOf, type Trial, useTrial } from './trial.tsx'
@@ -57,14 +57,19 @@ function Editing(props: EditingProps): JSX.Element {
   const files = applicationFiles(task, source.files)
   const obstacle = hasFailed ? undefined : obstacleOf(trial)
   const cited = obstacle && obstacle.file in files ? { ...obstacle, message: findingText(obstacle) } : undefined
-  const intro = hasOutdatedFiles(work) ? strings.outdated : prose(strings.repairIntro(task.budget))
+  const instructions = [
+    prose(strings.repairIntro(task.budget)),
+    task.also.length > 0 && ` ${strings.requirementsIntro}`,
+  ]
+  const intro = hasOutdatedFiles(work) ? strings.outdated : instructions
+  const requirements = textPanes(strings.requirements, ...task.also.map((sentence) => sentence[language]))
   return (
     <Card
       {...setting}
       lead={isTooLong ? strings.tooLong : intro}
       {...(!hasFailed && headingOfTrial(trial, language))}
       {...(cited && { lead: strings.undecidedAt(`${cited.file}:${cited.line}`) })}
-      panes={[filesPane(strings.originals, task, task.files)]}
+      panes={[...requirements, filesPane(strings.originals, task, task.files)]}
       tools={
         <>
           {setting.tools}

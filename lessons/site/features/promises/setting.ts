@@ -34,7 +34,7 @@ export interface StageProps {
 /** That of the search, so that an attack by hand meets the same Pods. */
 export const SEED = 1
 
-/** The learner is to find the cure, and hears of a guard only when it breaks. */
+/** The learner is to find the cure, and a run shows a guard only when it breaks. */
 export const withoutSpoilers = ({ cure: _cure, ...run }: RecordedRun, showsConditions = false): RecordedRun => ({
   ...run,
   properties: run.properties

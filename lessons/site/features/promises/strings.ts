@@ -97,7 +97,10 @@ const EN = {
     `The search tried ${counted(count, 'case')} with ${boundText(budget).en}, and could not break it. You can attack it by hand too.`,
   rematch: (count: number) =>
     `The search tried ${counted(count, 'case')}, and could not break your repair. Now watch the attack that broke the promise before.`,
+  redirected: (former: string, target: string) =>
+    `That attack hit \`${former}\`, which your repair no longer has, so it now hits \`${target}\`.`,
   sameAttack: 'The same attack again',
+  similarAttack: 'The attack on another target',
   heldThisTime: 'This time the promise held. Undo lets you try another attack.',
   guard: (rule: string) => `The promise also requires this: “${rule}”.`,
   repairFailed: 'Repair failed',
@@ -144,6 +147,8 @@ const EN = {
   },
   repairIntro: (budget: AttackBudget) =>
     `Edit the files until the promise holds in every case with ${boundText(budget).en}. To add an object, write it below a line with \`---\`.`,
+  requirementsIntro: 'More lists what else the promise requires.',
+  requirements: 'Also required',
   outdated:
     'This promise has changed since you edited these files. To get its current files, choose More and then Reset.',
   testRepair: 'Test the repair',
@@ -233,7 +238,9 @@ const ZH_CN: typeof EN = {
   scope: (count, budget) =>
     `搜索尝试了 ${count} 种情况（${boundText(budget)['zh-cn']}），都没能打破承诺。你也可以亲手攻击它。`,
   rematch: (count) => `搜索尝试了 ${count} 种情况，承诺都守住了。现在重演之前打破承诺的那次攻击。`,
+  redirected: (former, target) => `那次攻击的目标是 \`${former}\`，修复后它已不存在，因此这次改为攻击 \`${target}\`。`,
   sameAttack: '重演同一次攻击',
+  similarAttack: '换一个目标重演攻击',
   heldThisTime: '这次承诺守住了。按“撤销”可以换一种攻击试试。',
   guard: (rule) => `承诺还要求：“${rule}”。`,
   repairFailed: '修复未通过',
@@ -278,6 +285,8 @@ const ZH_CN: typeof EN = {
   },
   repairIntro: (budget) =>
     `修改文件，直到承诺在限定范围（${boundText(budget)['zh-cn']}）的每种情况下都成立。要添加对象，先加一行 \`---\`，再写在它下面。`,
+  requirementsIntro: '承诺的其他要求列在“更多”中。',
+  requirements: '其他要求',
   outdated: '在你修改这些文件之后，这个承诺有了变化。要获取当前的文件，请依次选择“更多”和“重置”。',
   testRepair: '测试修复',
   solution: (file) => `查看 ${file} 的参考解答`,
