@@ -47,9 +47,9 @@ export function absenceBreach(
 export function counterpartCause(item: KubeObject, kind: string): RunCause {
   const title = kindAndName(item)
   const cause = causeFrom('missing-counterpart', fieldOf(item), [
-    `${title} needs a matching ${kind}, and has none.`,
+    `The condition requires a matching ${kind} for ${title}, and finds none.`,
     `Add one for ${title}, or correct the one that was meant for it.`,
-    `${title}需要一个与之匹配的${kind}，但实际没有。`,
+    `条件要求${title}有一个与之匹配的${kind}，但没有找到。`,
     `为${title}添加一个，或修正本应与它匹配的那一个。`,
   ])
   if (kind !== 'PodDisruptionBudget') return cause

@@ -153,6 +153,23 @@ function storageChange(
   }
 }
 
+function storageCure({ storage }: DataLoss, path: string): Sentence {
+  if (storage.medium === 'claim')
+    return say(
+      'Use a claim that outlives its Pods, and keep it. In a StatefulSet, set `persistentVolumeClaimRetentionPolicy` to `Retain`.',
+      '使用生命周期独立于Pod的申领，并保留它。对于StatefulSet，把`persistentVolumeClaimRetentionPolicy`设为`Retain`。',
+    )
+  if (storage.medium === 'hostPath' && storage.claim)
+    return say(
+      `The PersistentVolume of ${kindAndName(storage.claim)} is only a directory of a node. Claim storage that can follow the Pod, such as a network disk.`,
+      `${kindAndName(storage.claim)}绑定的PersistentVolume只是节点上的一个目录。请申领能跟随Pod迁移的存储，例如网络磁盘。`,
+    )
+  return say(
+    `Mount a PersistentVolumeClaim at ${path}, so that the files outlive the Pod.`,
+    `在${path}挂载PersistentVolumeClaim，让文件不随Pod消失。`,
+  )
+}
+
 export function dataBreach(snapshot: Snapshot, reference: string, container: string, directory: string): Breach {
   const loss = findDataLoss(snapshot, reference, container, directory)!
   const { workload, pod, storage } = loss
@@ -170,16 +187,6 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
     ...misplaced.mountPath,
     edits: [[setTo(misplaced.mountPath, directory)], ...(change.edits ?? [])],
   }
-  const cure =
-    storage.medium === 'claim'
-      ? say(
-          'Use a claim that outlives its Pods, and keep it. In a StatefulSet, set `persistentVolumeClaimRetentionPolicy` to `Retain`.',
-          '使用生命周期独立于Pod的申领，并保留它。对于StatefulSet，把`persistentVolumeClaimRetentionPolicy`设为`Retain`。',
-        )
-      : say(
-          `Mount a PersistentVolumeClaim at ${path}, so that the files outlive the Pod.`,
-          `在${path}挂载PersistentVolumeClaim，让文件不随Pod消失。`,
-        )
   return {
     type: 'rule',
     sentence: say(
@@ -193,7 +200,7 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
       type: 'data-not-persistent',
       ...(move ?? change),
       sentence: paragraph(misplaced?.sentence, setup, loss.isLeftBehind ? LEFT_BEHIND.sentence : lifetime),
-      cure: loss.isLeftBehind ? LEFT_BEHIND.cure : (misplaced?.cure ?? cure),
+      cure: loss.isLeftBehind ? LEFT_BEHIND.cure : (misplaced?.cure ?? storageCure(loss, path)),
       subjects: [subjectFor(workload, `${directory}: ${storage.medium}`)],
     },
   }

@@ -19,6 +19,7 @@ spec:
       within: 90s
     - always: >-
         persistentvolumeclaims.all(c, !('ReadWriteMany' in c.spec.accessModes) && (c.spec.?storageClassName.orValue('') in ['disk', 'local-path'] ||
+        persistentvolumes.exists(v, v.metadata.name == c.spec.?volumeName.orValue('') && (has(v.spec.hostPath) || has(v.spec.local))) ||
         storageclasses.exists(s, s.metadata.name == c.spec.?storageClassName.orValue('') && s.provisioner == 'disk.csi.example.com')))
     - stable: answers('http://db:8080/orders/1')
       within: 2m

@@ -13,8 +13,8 @@ also:
     zh-cn: 顾客在 90 秒内就能重新看到自己的订单
   - en: A drain can still empty its node
     zh-cn: 节点仍然能被腾空
-  - en: "A claim asks for storage that this cluster has: `disk` or `local-path`, on one node at a time"
-    zh-cn: PVC 申请的是这个集群现有的存储：`disk` 或 `local-path`，且同一时间只供一个节点使用
+  - en: "A claim asks for storage that this cluster has: `disk`, `local-path` or a directory of a node, on one node at a time"
+    zh-cn: PVC 申请的是这个集群现有的存储：`disk`、`local-path` 或节点上的目录，且同一时间只供一个节点使用
   - en: Once the trouble is over, the database works and keeps working
     zh-cn: 故障过后，数据库恢复正常并一直保持
   - en: The database runs the shop's program, from `kubefold/tea-shop-db`
