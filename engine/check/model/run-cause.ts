@@ -97,6 +97,8 @@ export interface RunCause {
   /** The run only suggests it. */
   readonly isLikely?: boolean
   readonly sentence: Sentence
+  /** The start of `sentence` that a heading must keep, if that is more than its first sentence. */
+  readonly gist?: Sentence | undefined
   /** What `object` does, in a few words for the drawing. Without it, the drawing shows the value of `field`. */
   readonly effect?: Sentence | undefined
   /** Neither this advice nor the remedies below have been tried. */

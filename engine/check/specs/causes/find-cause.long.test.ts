@@ -368,6 +368,8 @@ test('without a known cause, the last edit gets no blame and there is no advice'
   const { cause, recorded } = recordingOf(spec, web())
   expect(cause.type).toBe('unknown')
   expect(recorded.cure).toBeUndefined()
+  expect(recorded.cause.en).toMatch(/`kubectl` created `a` and `b` within /)
+  expect(recorded.cause['zh-cn']).toMatch(/`kubectl` 在运行开始后.*创建了 `a`、`b`/)
 })
 
 test('replicas that are spread evenly over the zones are too few, and not badly placed', () => {

@@ -103,14 +103,17 @@ export const CONTAINER_TEXTS = outageTexts({
         ? `the ${probe} of container ${quote(container)}${of} ${flaw}`
         : `container ${quote(container)}${of} has no ${probe} that could fail`
     const ofAllProbes = `no probe of container ${quote(container)}${of} reaches its \`failureThreshold\``
+    // A slow probe does fail in the end, unless the hang is over by then.
+    const isLate = isProbeSlow && handler !== undefined
+    const restart = `the kubelet does not restart ${handler ? 'the container' : 'it'}${isLate ? ' in time' : ''}`
     return {
       reason: handler === undefined ? `${ofAllProbes} while it hangs` : `${ofOneProbe} during a hang`,
-      result: `, so ${receivesRequests ? 'its Pod stays Ready and keeps receiving requests' : `the kubelet does not restart ${handler ? 'the container' : 'it'}`}`,
+      result: `, so ${receivesRequests ? 'its Pod stays Ready and keeps receiving requests' : restart}`,
       fix: isProbeSlow
         ? `Lower \`periodSeconds\` or \`failureThreshold\` in the ${probe}.`
         : `Add a ${probe} that needs a response from the application, such as \`httpGet\`. A \`tcpSocket\` probe does not.`,
       chinese: [
-        `${workload}没有能及时发现容器失去响应的${probe}，因此${receivesRequests ? 'Pod保持就绪，继续接收请求' : 'kubelet不会重启它'}。`,
+        `${workload}没有能及时发现容器失去响应的${probe}，因此${receivesRequests ? 'Pod保持就绪，继续接收请求' : `kubelet${isLate ? '不能及时' : '不会'}重启它`}。`,
         isProbeSlow
           ? `调小${probe}的\`periodSeconds\`或\`failureThreshold\`。`
           : `添加需要应用程序应答的${probe}，例如\`httpGet\`。\`tcpSocket\`探针不需要应答。`,

@@ -92,6 +92,15 @@ function commandFinding(
   return { cause: { ...cause, ...(isLoginRefused && { isLoginRefused }) }, field, shows: output ?? 'Unhealthy' }
 }
 
+/** A liveness probe runs only after the startup probe has passed, so that probe's port was open, even if the container is down now. */
+function portsAtStartup({ container }: PodContainer, probe: ProbeField): readonly number[] {
+  const { httpGet, tcpSocket, grpc } = container.startupProbe ?? {}
+  const handler = httpGet ?? tcpSocket ?? grpc
+  if (probe !== 'livenessProbe' || !handler || httpGet?.host || tcpSocket?.host) return []
+  const port = portNumber(container, handler.port)
+  return port === undefined ? [] : [port]
+}
+
 function probeFinding(subject: PodContainer, probe: ProbeField, message: string): ProbeFinding | undefined {
   const settings = subject.container[probe]!
   const about = { container: subject.container.name, probe }
@@ -133,7 +142,8 @@ function probeFinding(subject: PodContainer, probe: ProbeField, message: string)
     return { cause, field: [handler, 'path'], shows }
   }
   if (failure.type === 'other' || settings.httpGet?.host || settings.tcpSocket?.host) return undefined
-  const listening = listeningPorts(subject)
+  const open = listeningPorts(subject)
+  const listening = open.length > 0 ? open : portsAtStartup(subject, probe)
   if (listening.length > 0 && !listening.includes(port)) {
     const { path, scheme, httpHeaders = [] } = settings.httpGet ?? {}
     const isPlain = path?.startsWith('/') && scheme !== 'HTTPS' && httpHeaders.length === 0

@@ -5,6 +5,7 @@ import { readPromiseFolder } from '#exercises/promises/disk.ts'
 import { repairedSource } from '#exercises/promises/task.ts'
 import { brokenPropertyOf } from '#shared/player/run.ts'
 import { seriesOf } from '#shared/player/series.ts'
+import { causeOf } from '#shared/player/story.ts'
 import { PLAYER_STRINGS } from '#shared/player/strings.ts'
 import { hostFor } from '../../session/worker/check-host.ts'
 import { ANSWERS, openRun, validSubject } from '../player/answers.ts'
@@ -73,6 +74,42 @@ test.each([
     expect(reopened.playback().untried.cause).toEqual(failed.run.cause)
   },
 )
+
+test.each([
+  ['stuck-server', 'slow-liveness-probe', /does not restart the container in time/, /不能及时重启/],
+  ['stuck-server', 'wrong-port', /checks port `9999`, but the program listens on port `80`/, /监听的是端口 `80`/],
+  ['stuck-server', 'wrong-port-after-startup', /`8080`, but the program listens on port `80`/, /监听的是端口 `80`/],
+  [
+    'exactly-two-servers',
+    'counts-only-running-pods',
+    /script in .* created \d+ Pods during the installation/,
+    /安装期间创建了/,
+  ],
+  ['exactly-two-servers', 'unknown-tag', /image `alpine.k8s:nope`/, /镜像 `alpine.k8s:nope`/],
+  ['orders-survive', 'static-host-path', /`hostPath` of `node-\d`. The files stay on that node/, /仍留在原节点上/],
+  ['crash-during-release', 'liveness-instead-of-readiness', /has no `readinessProbe`/, /没有 `readinessProbe`/],
+  ['one-crash-one-restart', 'clean-up-in-a-trap', /log ends with `.*web.lock exists/, /web.lock exists/],
+  ['one-crash-one-restart', 'clean-up-in-an-init-container', /log ends with `.*web.lock exists/, /web.lock exists/],
+])('the heading of %s with %s gives the true reason', (name, mistake, english, chinese) => {
+  const { task, mistakes } = folderOf(name)
+  const { before } = ANSWERS.rematch(open(task, mistakes[`mistakes/${mistake}`]), repairedSource(task, task.solution))
+  expect(causeOf(before, 'en')).toMatch(english)
+  expect(causeOf(before, 'zh-cn')).toMatch(chinese)
+})
+
+test('a guard that the installation has broken is broken from the first frame', () => {
+  const { task, mistakes } = folderOf('orders-survive')
+  const { changes } = brokenPropertyOf(open(task, mistakes['mistakes/shared-disk']).playback().untried)
+  expect(changes[0]).toMatchObject({ frame: 0, state: { type: 'broken' } })
+})
+
+test('an attack whose target the repair has removed names the one that it hits instead', () => {
+  const { task } = folderOf('stuck-server')
+  const redirectionsOf = (repair) => ANSWERS.rematch(open(task, {}), repairedSource(task, repair)).redirections
+  const renamed = { 'web.yaml': task.solution['web.yaml'].replace('name: web', 'name: shop') }
+  expect(redirectionsOf(task.solution)).toEqual([])
+  expect(redirectionsOf(renamed)).toEqual([{ former: 'web', target: 'shop' }])
+})
 
 test('a repair that never starts is played on as many nodes as the attack', () => {
   const { task, mistakes } = folderOf('stuck-server')

@@ -38,11 +38,13 @@ import {
   webhookDeadlockCause,
 } from './obstacles.ts'
 import { lateSchedulingCause, localTrafficCause, strandedPodCause, withStrandedPod } from './placement.ts'
-import { changedPortCause, latePortCause } from './ports.ts'
+import { changedPortCause, withPortHistory } from './ports.ts'
 import { dependentProbeCause, hastyRolloutCause, neededServerCause, untestedReleaseCause } from './probes.ts'
 import {
+  earlySurplusCause,
   failedCommandCause,
   hasOnlyInjectedExits,
+  idleScriptCause,
   injectedRestartCause,
   killedAtShutdownCause,
   leftoverCause,
@@ -154,6 +156,7 @@ const obstacles: Group = ({ past, breach, hasDeadline }) => {
     changedConfigCause(past) ??
     loweredReplicasCause(past, breach) ??
     taintedPoolCause(past) ??
+    likely(idleScriptCause(past, breach)) ??
     withRetriesAfterDeadline(past, uninjectedCause(past, breach))
   if (stuck || !hasDeadline) return stuck
   const hadFault = past.actions.some(({ step }) => 'fault' in step)
@@ -172,7 +175,7 @@ const losses: Group = ({ past, breach, involved, hasDeadline }) =>
   (breach.type === 'requests'
     ? likely(unreadyEndpointCause(past, breach) ?? localTrafficCause(past, breach))
     : undefined) ??
-  likely(ownControllerCause(past, breach)) ??
+  likely(ownControllerCause(past, breach) ?? earlySurplusCause(past, breach)) ??
   likely(deletedObjectCause(past, breach, involved)) ??
   (breach.type === 'surplus' ? undefined : (deletedWorkloadCause(past) ?? lossCause(past, breach, hasDeadline))) ??
   breach.cause
@@ -218,7 +221,7 @@ export function causeOfRun(run: BrokenRun): RunCause {
   const ofPods = hasDeadline || breach.type === 'state' ? [obstacles, losses] : [losses, obstacles]
   for (const group of [violatingState, chainReactions, ofSymptom, misjudgedHealth, ...ofPods, circumstances]) {
     const cause = group(run)
-    if (cause) return (cause.type === 'pod-port-closed' && latePortCause(past)) || withStepChange(past, cause)
+    if (cause) return withStepChange(past, withPortHistory(past, breach, cause))
   }
   return UNKNOWN
 }

@@ -1,15 +1,24 @@
-/** Finds requests that go to a port on which the Pods do not listen, or not yet. */
+/** Finds requests and probes that go to a port on which the Pods do not listen, or not yet. */
 import { controllerOf, keyOf } from '../../../../api/object.ts'
-import type { Service } from '../../../../api/types.generated.ts'
-import { storeOf } from '../../../../cluster/world.ts'
+import type { Pod, Service } from '../../../../api/types.generated.ts'
+import { storeOf, type World } from '../../../../cluster/world.ts'
+import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { listeningPorts } from '../../../../diagnosis/requests/pods.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
+import {
+  containerLink,
+  podContainersOf,
+  listeningPorts as portsOfContainer,
+} from '../../../../diagnosis/workloads/pods/pod-container.ts'
 import { getObject } from '../../../../etcd/store.ts'
+import { portNumber } from '../../../../node/kubelet/kuberuntime/container-ports.ts'
+import { unique } from '../../../../std/lists.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { causeFrom, fieldOf, podField } from '../words/causes.ts'
+import { causeOfChain } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads, servingPods } from '../words/pods.ts'
-import { kindAndName } from '../words/sentences.ts'
+import { kindAndName, paragraph } from '../words/sentences.ts'
 
 export function changedPortCause({ start }: Past, { objects }: Breach): RunCause | undefined {
   const service = objects.find(({ kind }) => kind === 'Service') as Service | undefined
@@ -35,7 +44,7 @@ export function changedPortCause({ start }: Past, { objects }: Breach): RunCause
 }
 
 /** A ready Pod has no open port. It is only starting if it, or another Pod of the same template, listens later in the run. */
-export function latePortCause({ world, end, workloads }: Past): RunCause | undefined {
+function latePortCause({ world, end, workloads }: Past): RunCause | undefined {
   const pod = servingPods(world, workloads).find((one) => listeningPorts(world, one).length === 0)
   if (!pod) return undefined
   const [port] = podsOfWorkloads(end, workloads)
@@ -55,4 +64,69 @@ export function latePortCause({ world, end, workloads }: Past): RunCause | undef
     ],
     { tcpSocket: { port } },
   )
+}
+
+/** A Pod gets requests only because nothing tests it. Why it has no open port is left open. */
+function unprobedPodCause(world: World, pod: Pod): RunCause {
+  const name = code(pod.metadata.name)
+  return causeFrom('ready-without-serving', podField(world, pod, 'containers', 0, 'readinessProbe'), [
+    `${name} counts as ready although no program in it listens, because it has no \`readinessProbe\`.`,
+    'Add a `readinessProbe`, so that the Pod gets requests only once it listens. A `livenessProbe` does not hold them back.',
+    `${name}中还没有程序在监听，却已被视为就绪，因为它没有\`readinessProbe\`。`,
+    '添加`readinessProbe`，让Pod在开始监听之后才接收请求。`livenessProbe`不会拦住请求。',
+  ])
+}
+
+/** It prefers the Pod at which the request has failed. */
+function unprobedClosedPod({ world, workloads }: Past, { objects }: Breach): Pod | undefined {
+  const pods = servingPods(world, workloads).filter(
+    (pod) =>
+      listeningPorts(world, pod).length === 0 && !pod.spec.containers.some(({ readinessProbe }) => readinessProbe),
+  )
+  return pods.find((pod) => objects.some(({ metadata }) => metadata.uid === pod.metadata.uid)) ?? pods[0]
+}
+
+/** A rollout may replace a Pod before its server has started. The Pods that come after it then show that the program does listen. */
+function replacedEarlyCause(past: Past, breach: Breach): RunCause | undefined {
+  const { world, end } = past
+  const pod = unprobedClosedPod(past, breach)
+  if (!pod) return undefined
+  const pods = podsOfWorkloads(end, [topWorkloadOf(world, pod)])
+  const isSuccessor = ({ metadata }: Pod): boolean => metadata.creationTimestamp! > pod.metadata.creationTimestamp!
+  const isReplaced = pods.every(({ metadata }) => metadata.uid !== pod.metadata.uid)
+  return isReplaced && pods.some((one) => isSuccessor(one) && listeningPorts(end, one).length > 0)
+    ? unprobedPodCause(world, pod)
+    : undefined
+}
+
+/** A container that has just been restarted has no open port, but the run shows which ones it had before its liveness probe failed. */
+function misdirectedProbeCause({ start, world, writes }: Past): RunCause | undefined {
+  const kill = writes.findLast(({ detail }) => detail.type === 'container-stopped' && detail.killedFor === 'liveness')
+  if (kill?.detail.type !== 'container-stopped') return undefined
+  const { container: name } = kill.detail
+  const subject = podContainersOf(world, kill.object as Pod).find(({ container }) => container.name === name)
+  const probe = subject?.container.livenessProbe
+  const handler = (['httpGet', 'tcpSocket', 'grpc'] as const).find((one) => probe?.[one])
+  if (!subject || !handler) return undefined
+  const port = portNumber(subject.container, probe![handler]!.port)
+  const worlds = [start, ...writes.map((write) => write.world)]
+  const listening = unique(worlds.flatMap((earlier) => portsOfContainer({ ...subject, world: earlier })))
+  if (port === undefined || listening.length === 0 || listening.includes(port)) return undefined
+  const cause = { type: 'probe-wrong-port', container: name, probe: 'livenessProbe', port, listening } as const
+  return causeOfChain(world, [containerLink(subject, cause, ['livenessProbe', handler, 'port'], [])])
+}
+
+/** The diagnosis sees one instant, at which a port is closed. The rest of the run may show why, or why requests went there. */
+export function withPortHistory(past: Past, breach: Breach, cause: RunCause): RunCause {
+  if (cause.type === 'pod-port-closed') return latePortCause(past) ?? replacedEarlyCause(past, breach) ?? cause
+  if (cause.type !== 'probe-ends-slow-start') return cause
+  const misdirected = misdirectedProbeCause(past)
+  const pod = breach.type === 'requests' ? unprobedClosedPod(past, breach) : undefined
+  if (misdirected || !pod) return misdirected ?? cause
+  const unprobed = unprobedPodCause(past.world, pod)
+  return {
+    ...cause,
+    sentence: paragraph(unprobed.sentence, cause.sentence),
+    cure: paragraph(unprobed.cure, cause.cure),
+  }
 }

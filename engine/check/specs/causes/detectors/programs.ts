@@ -14,6 +14,7 @@ import { isInvalidReference, parseImage } from '../../../../images/registry/imag
 import { resolveImage } from '../../../../images/registry/resolve-image.ts'
 import { gracePeriodOf } from '../../../../kinds/core/pod/lifecycle.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
+import { instantOf, type Millis } from '../../../../std/time.ts'
 import type { RunCause } from '../../../model/run-cause.ts'
 import { credentialMask } from '../../explain/mask-credentials.ts'
 import { outputEnd, outputSince } from '../../run/commands.ts'
@@ -21,7 +22,7 @@ import { causeFrom, containerField, fieldOf, podField } from '../words/causes.ts
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { faultsOf, podsHitBy, podsOfWorkloads } from '../words/pods.ts'
-import { kindAndName, objectList, paragraph, say, zh } from '../words/sentences.ts'
+import { kindAndName, NO_WORDS, objectList, paragraph, say, zh } from '../words/sentences.ts'
 import { symptomCause } from './outages.ts'
 
 /** Whether every exit of a container was injected. The diagnosis would blame the program for those. */
@@ -59,10 +60,9 @@ export function leftoverCause(past: Past): RunCause | undefined {
     `第一次启动是正常的，但挂载在${path}的卷在重启后仍然存在，崩溃的容器留下的文件也还在。`,
     '不要把锁文件之类的内容放在该卷上，或让程序在启动时清理它们。',
   ])
-  const exits =
-    diagnosedCause(world, [pod!])?.sentence ??
-    say('The container exits again after each restart.', '容器每次重启后都会再次退出。')
-  return { ...cause, sentence: paragraph(exits, cause.sentence) }
+  const crash = diagnosedCause(world, [pod!])
+  const exits = crash?.sentence ?? say('The container exits again after each restart.', '容器每次重启后都会再次退出。')
+  return { ...cause, sentence: paragraph(exits, cause.sentence), gist: crash?.gist }
 }
 
 const LONGER_GRACE_SECONDS = [30, 120, 900]
@@ -186,23 +186,67 @@ export function ownControllerCause(
   }
 }
 
+const startTimeOf = (pod: Pod): readonly Millis[] =>
+  allContainerStatuses(pod).flatMap(({ state }) => instantOf(state?.running?.startedAt ?? '') ?? [])
+
+/** The writes of the installation are not recorded, but the Pods show when they were created, and that no manifest has them. */
+export function earlySurplusCause({ start }: Past, { type, objects }: Breach): RunCause | undefined {
+  const script = allPods(start).find(runsKubectl)
+  const pods = allPods(start).filter(
+    (pod) =>
+      objects.some(({ metadata }) => metadata.uid === pod.metadata.uid) &&
+      pod.metadata.managedFields?.some(({ manager }) => manager === 'kubectl-run'),
+  )
+  if (type !== 'surplus' || !script || pods.length < 2) return undefined
+  const name = code(script.metadata.name)
+  const firstStart = Math.min(...pods.flatMap(startTimeOf))
+  const early = pods.filter(({ metadata }) => instantOf(metadata.creationTimestamp!)! < firstStart).length
+  const haste =
+    early > 1
+      ? say(`, ${early} of them before the first was running`, `，其中${early}个是在第一个Pod开始运行之前创建的`)
+      : NO_WORDS
+  return causeFrom('controller-loses-track', fieldOf(topWorkloadOf(start, script)), [
+    `The script in ${name} created ${pods.length} Pods during the installation${haste.en}.`,
+    'Let the script count every Pod that it has created, including those that are still starting, before it creates another.',
+    `${name}中的脚本在安装期间创建了${pods.length}个Pod${zh(haste)}。`,
+    '让脚本在创建新Pod之前，先统计它已创建的所有Pod，包括仍在启动的。',
+  ])
+}
+
+/** No workload has the Pods that are missing, so they may be left to a script, and that script does not run. */
+export function idleScriptCause(past: Past, { type, objects }: Breach): RunCause | undefined {
+  const { world, workloads } = past
+  const lacksPods = type === 'requests' || type === 'shortage'
+  if (!lacksPods || workloads.length > 0 || objects.some(({ kind }) => kind !== 'Service')) return undefined
+  const scripts = allPods(world).filter(runsKubectl)
+  const failing = scripts.filter((pod) => !reportsReady(pod) && !hasOnlyInjectedExits(past, pod))
+  return diagnosedCause(world, failing) ?? standInCommandCause(past, scripts)
+}
+
 /** A Pod that was created in the run should have changed the cluster, but its image is a stand-in. */
-export function skippedCommandCause({ start, world, images }: Past): RunCause | undefined {
+export function skippedCommandCause(past: Past): RunCause | undefined {
+  const earlier = new Set(allPods(past.start).map(keyOf))
+  return standInCommandCause(
+    past,
+    allPods(past.world).filter((pod) => !earlier.has(keyOf(pod))),
+  )
+}
+
+function standInCommandCause({ world, images }: Past, pods: readonly Pod[]): RunCause | undefined {
   const isSkipped = (container: Container): boolean => {
     const { image = '', command = [], args = [] } = container
     const reference = parseImage(image)
     if (isInvalidReference(reference) || !/\bkubectl\b/.test([image, ...command, ...args].join(' '))) return false
     return resolveImage(reference, { ...images, unknownImages: 'stand-in' }, container).kind === 'stand-in'
   }
-  const earlier = new Set(allPods(start).map(keyOf))
-  const pod = allPods(world).find((one) => !earlier.has(keyOf(one)) && one.spec.containers.some(isSkipped))
+  const pod = pods.find((one) => one.spec.containers.some(isSkipped))
   if (!pod) return undefined
   const container = pod.spec.containers.find(isSkipped)!
   const title = kindAndName(topWorkloadOf(world, pod))
   return causeFrom('command-not-simulated', containerField(world, pod, container, 'image'), [
-    `The image ${code(container.image!)} of ${title} runs as a stand-in, so its kubectl command changes nothing. That is a limit of the simulation.`,
+    `kubefold has no model of the image ${code(container.image!)} of ${title}, so its kubectl command changes nothing. Unless the name or the tag is wrong, that is a limit of the simulation.`,
     'To test that command and its permissions, give the container the image `bitnami/kubectl` in this Check, which kubefold simulates.',
-    `${title}的镜像${code(container.image!)}以替身运行，因此它的kubectl命令不会产生任何效果。这是模拟的限制。`,
+    `kubefold无法模拟${title}的镜像${code(container.image!)}，因此它的kubectl命令不会产生任何效果。如果镜像名称和标签都没有写错，这就是模拟的限制。`,
     '要测试该命令及其权限，请在这个Check中改用kubefold能模拟的镜像`bitnami/kubectl`。',
   ])
 }

@@ -42,11 +42,14 @@ export function causeOfChain(world: World, chain: Chain): RunCause {
   const english = diagnosisPart().answerOf(chain, 'en')
   const chinese = diagnosisPart().answerOf(chain, 'zh-cn')
   const { cause, object, field } = rootOf(chain)
+  const sentence = say(english.cause, chinese.cause)
   return {
     type: cause.type,
     object,
     field,
-    sentence: say(english.cause, chinese.cause),
+    sentence,
+    // An exit code says little without the line of the log.
+    ...(cause.type === 'container-crashes' && { gist: sentence }),
     effect: effectOf(rootOf(chain)),
     cure: english.fix && chinese.fix ? say(english.fix, chinese.fix) : undefined,
     edits: [...editsFor(world, chain), ...longerDeadlines(rootOf(chain))],

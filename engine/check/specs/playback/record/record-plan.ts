@@ -97,6 +97,16 @@ function worldsOf(
   return (frame) => worldAt(Math.max(0, Math.min(Math.trunc(frame) || 0, frames.length - 1)))
 }
 
+/** The first frame precedes the first judgement. If that finds the same cluster broken, the run has never been anything else. */
+function judgedFromStart(changes: PropertyTrack['changes'], worlds: readonly World[]): PropertyTrack['changes'] {
+  const [first, second, ...later] = changes
+  if (first?.state.type !== 'idle' || second?.state.type !== 'broken') return changes
+  const start = worlds[first.frame]!
+  const judged = worlds[second.frame]!
+  const isSameCluster = start.now === judged.now && start.factCount === judged.factCount
+  return isSameCluster ? [{ ...second, frame: first.frame }, ...later] : changes
+}
+
 export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
   const wanted = given.check.expect[plan.expectation ?? -1]
   const setting = settingOfPlan({ ...given, check: { ...given.check, alreadyBroken: [] } }, wanted)
@@ -138,18 +148,21 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
     ...turningPoints(observations),
   ])
   const frames = runFramesAt(kept, observations, run)
+  const worlds = kept.frames.map(({ observation }) => observations.worlds[observation]!)
   const properties = expectations.map(
     (expectation, index): PropertyTrack => ({
       title: propertyTitle(expectation, setting.titles),
       says: expectation.text,
       ...('within' in expectation && { deadline: expectation.within }),
       ...verdicts[index]!,
-      changes: trackAt(kept.frames, observations.properties, String(index)).changes as PropertyTrack['changes'],
+      changes: judgedFromStart(
+        trackAt(kept.frames, observations.properties, String(index)).changes as PropertyTrack['changes'],
+        worlds,
+      ),
     }),
   )
   const recorded = { frames, properties, markers, moments: framedMoments(moments, frames, initial.world), ...words }
   const isPromise = setting.titles !== undefined
-  const worlds = kept.frames.map(({ observation }) => observations.worlds[observation]!)
   const shown = withSubject(isPromise ? withoutCel(recorded, expectations) : recorded, {
     run,
     worlds,

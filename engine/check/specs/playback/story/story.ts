@@ -31,6 +31,7 @@ import {
 import { type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { Violation } from '../../run/check-run.ts'
 import { lateReportSentence, leadUpOf } from './events.ts'
+import { observedFacts } from './observed-facts.ts'
 import { gistOf } from './plain-words.ts'
 import { recoveryMoments } from './recovery.ts'
 
@@ -165,7 +166,9 @@ function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
     ),
     subjects: [...(cause.subjects ?? []), ...blamed, ...breach.subjects, ...troubled.subjects],
   }
-  const shortCause = gistOf(statedCause(cause))
+  const isUnknown = cause.type === 'unknown'
+  const stated = isUnknown ? observedFacts(past, breach, leadUp) : statedCause(cause)
+  const shortCause = cause.gist ? statedCause({ ...cause, sentence: cause.gist }) : !isUnknown && gistOf(stated)
   const earlier = leadUp.filter((moment) => !trigger.includes(moment))
   return {
     moments: [
@@ -174,7 +177,7 @@ function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
       violated,
       ...recoveryMoments(watch, run, outcome.recoveredAt, outcome.violation?.monitor.expectation),
     ],
-    cause: statedCause(cause),
+    cause: stated,
     ...(shortCause && { shortCause }),
     runCause: cause,
     breach,
