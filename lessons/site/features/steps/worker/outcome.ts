@@ -4,6 +4,7 @@
  */
 import type { CommandStep } from '../model.ts'
 import type { Run } from './inputs.ts'
+import { isSameSample } from './samples.ts'
 import { surplus } from './spelling.ts'
 
 /** `differs`: the command has worked, but shows something else. */
@@ -50,7 +51,7 @@ function endsOtherwise(run: Run, { command, exitCodes = [] }: CommandStep, isCon
 }
 
 export function outcomeOf(run: Run, step: CommandStep): Outcome {
-  const isSame = shapeOf(run.output) === shapeOf(step.output)
+  const isSame = shapeOf(run.output) === shapeOf(step.output) || isSameSample(run.output, step.output)
   if (endsOtherwise(run, step, isSame && run.output !== '')) return 'failed'
   if (isSame) return 'same'
   const expected = new Set(wordsOf(step.output))
