@@ -42,10 +42,10 @@ import {
   seek,
   setSpeed,
   stepOnce,
-  undo,
 } from './session.ts'
 import type { SessionOpener } from './stored-states.ts'
 import { saveTyped } from './typed-save.ts'
+import { undoLastChange } from './undo-change.ts'
 
 const SLICE_MILLIS = 8
 const FRAME_MILLIS = 40
@@ -148,7 +148,7 @@ const TRANSITIONS: Transition = {
   wait: (now, { millis }) => fastForward(now, millis),
   seek: (now, { at }) => seek(now, at),
   branch,
-  undo,
+  undo: undoLastChange,
   redo,
 }
 

@@ -333,18 +333,18 @@ export function branch(session: Session): Session {
     : { ...switchHistory(session, branchAt(history, looking)), undone: [...undone, history] }
 }
 
-/** The history just before its last action. Other actions at the same instant are kept. */
-function beforeLastAction(history: History): History {
-  const last = history.actions.at(-1)!
+/** The history just before the action at this position. Earlier actions at the same instant are kept. */
+export function beforeAction(history: History, position: number): History {
+  const last = history.actions[position]!
   let earlier = branchAt(history, last.at - 1)
-  for (const action of history.actions.slice(earlier.actions.length, -1))
+  for (const action of history.actions.slice(earlier.actions.length, position))
     earlier = doNow(advanceHistory(earlier, action.at, action.factCount - earlier.world.factCount), action.fact)
   return advanceHistory(earlier, last.at, last.factCount - earlier.world.factCount)
 }
 
 /** Also undoes the URL fetches that belong to the last action. The end of a search is not the user's action. */
 function beforeLastUserAction(history: History): History {
-  const earlier = beforeLastAction(history)
+  const earlier = beforeAction(history, history.actions.length - 1)
   const followsFetch = canUndo(earlier) && earlier.actions.at(-1)!.fact.type === 'url/fetched'
   const endsSearch = canUndo(earlier) && history.actions.at(-1)!.fact.type === 'search/ended'
   return followsFetch || endsSearch ? beforeLastUserAction(earlier) : earlier

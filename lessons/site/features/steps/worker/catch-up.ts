@@ -8,6 +8,7 @@ import { applyAction, type History } from '#engine/cluster/history.ts'
 import { pendingSearchesOf } from '#engine/cluster/terminal/hosted-search.ts'
 import { terminalOf, type World } from '#engine/cluster/world.ts'
 import { isIdle } from '#engine/shell/state.ts'
+import { onlyLooks } from '../../../session/worker/only-looks.ts'
 import {
   applyAction as applyUserAction,
   type CatchUp,
@@ -20,7 +21,6 @@ import {
   withHistory,
 } from '../../../session/worker/session.ts'
 import type { CatchUpRequest, LessonStep } from '../model.ts'
-import { onlyLooks } from './effects.ts'
 import { keptVersionsIn, ownFilesOf } from './own-files.ts'
 import { continueStep, factsOf, type RunningStep, runningCommand, startStep } from './play.ts'
 

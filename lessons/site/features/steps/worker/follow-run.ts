@@ -1,7 +1,9 @@
 /** Moves the walk on by one command of the reader, and returns the slip if that command is one. */
+
+import { onlyLooks } from '../../../session/worker/only-looks.ts'
 import type { Attention, Deviation, Slip } from '../model.ts'
 import { creates, missingStep, slipOfStep } from './causes.ts'
-import { hasEffect, onlyLooks } from './effects.ts'
+import { hasEffect } from './effects.ts'
 import type { Run } from './inputs.ts'
 import { exactStep, isEquivalent, resembledStep, stepsSpelled } from './matching.ts'
 import { outcomeOf, wordsOf } from './outcome.ts'

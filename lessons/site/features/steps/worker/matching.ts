@@ -1,6 +1,7 @@
 /** Chooses the step that a command stands for. */
+
+import { onlyLooks } from '../../../session/worker/only-looks.ts'
 import type { Attention } from '../model.ts'
-import { onlyLooks } from './effects.ts'
 import type { Run } from './inputs.ts'
 import { outcomeOf } from './outcome.ts'
 import { commandOf, differenceOf, headOf, isTypoOf, isVariantOf, keyOf, unordered } from './spelling.ts'
