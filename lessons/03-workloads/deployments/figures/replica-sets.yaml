@@ -49,7 +49,7 @@ claims:
   - says: its controller sets the ReplicaSet back
     steps: [press: bypass, finish, expect: { sets: 1, pods: 2 }, acts: ["Deployment controller: wants 2: shrinks the ReplicaSet to 2"]]
   - says: A new template gets a new ReplicaSet
-    steps: [press: release, finish, expect: { sets: 2, emptySets: 1, ready: 2, versions: 1 }, acts: [none has this template, shrinks the old ReplicaSet to 0]]
+    steps: [press: release, finish, expect: { sets: 2, emptySets: 1, ready: 2, versions: 1 }, acts: [the Pod template is new, shrinks the old ReplicaSet to 0]]
 ---
 apiVersion: apps/v1
 kind: Deployment

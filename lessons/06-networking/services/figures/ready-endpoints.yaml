@@ -39,7 +39,7 @@ claims:
       - press: break
       - finish
       - expect: { failed: ">2", downtime: "<3.5", endpoints: 1, client.failing: 0, firstListed: "true", secondListed: "false" }
-      - acts: [2 of 3, 3 of 3, web-2 is not ready]
+      - acts: [2 of 3, 3 of 3, marks web-2 as not ready in the Service's list]
   - says: One successful probe brings it back
     steps:
       - press: break

@@ -47,9 +47,10 @@ export function ActClock(props: ActClockProps): ComponentChildren {
   return el(
     'div.act-clock',
     icon('clock'),
+    input === undefined && strings.sinceStart.before,
     el('b', stopwatchText(isPrecise ? Math.max(0, actAt - origin) : elapsed, isPrecise)),
     ' ',
-    el('span', input === undefined ? strings.beforeInput : strings[isNewRun ? 'inNewRun' : 'after'](input)),
+    el('span', input === undefined ? strings.sinceStart.after : strings[isNewRun ? 'inNewRun' : 'after'](input)),
     stepper('previous', onPrevious),
     stepper('next', onNext),
   )

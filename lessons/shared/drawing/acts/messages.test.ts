@@ -89,7 +89,16 @@ describe('the wording', () => {
   })
 
   test('has no space before a name that begins in Chinese', () => {
-    expect(actText(ZH_CN, [act({ type: 'add-version' }, '新 ReplicaSet')])).toBe('尚无匹配此模板的：创建新 ReplicaSet')
+    expect(actText(ZH_CN, [act({ type: 'add-version' }, '新 ReplicaSet')])).toBe('有新的 Pod 模板：创建新 ReplicaSet')
+  })
+
+  test.each<[Action, string]>([
+    [{ type: 'unlist-endpoint', cause: 'readiness' } as Action, "marks a and b as not ready in the Service's list"],
+    [{ type: 'adopt' } as Action, 'a and b match the selector: adopts them'],
+    [{ type: 'find-unready' } as Action, 'probes a and b: they are not ready yet'],
+    [{ type: 'notice-exit', reason: 'Error' } as Action, 'sees that a and b have crashed'],
+  ])('agrees with several objects: %j', (action, expected) => {
+    expect(actText(EN, [act(action, 'a'), act(action, 'b')])).toBe(expected)
   })
 
   test('has the right plural of a kind', () => {

@@ -11,7 +11,9 @@ import { REASONS } from './reasons.ts'
 
 type Narrowed<Union, Type> = Union extends { readonly type: infer Own } ? (Type extends Own ? Union : never) : never
 
-type ActTexts = { readonly [Type in Action['type']]: (what: string, action: Narrowed<Action, Type>) => string }
+type ActTexts = {
+  readonly [Type in Action['type']]: (what: string, action: Narrowed<Action, Type>, isPlural: boolean) => string
+}
 
 type WaitTexts = {
   readonly [Type in WaitReason['type']]: (what: string, left: string, reason: Narrowed<WaitReason, Type>) => string
@@ -27,6 +29,14 @@ const motiveOf = (
 ): string | undefined => (count ? REASONS[language].count(count) : duty && REASONS[language].duties[duty])
 
 const enContainer = (pod: string, isInit = false): string => (isInit ? `an init container of ${pod}` : pod)
+
+const enObject = (isPlural: boolean): string => (isPlural ? 'them' : 'it')
+const enSubject = (isPlural: boolean): string => (isPlural ? 'they' : 'it')
+
+const enExit = (reason: string, isPlural: boolean): string => {
+  const text = EXITS[reason]?.en ?? 'has crashed'
+  return isPlural ? text.replace(/^has /, 'have ') : text
+}
 
 const isPullFailure = (reason: string): boolean => reason === 'ErrImagePull'
 
@@ -46,7 +56,7 @@ const EN = {
   acts: {
     create: (what, action) => `${enReason(motiveOf('en', action))}creates ${what}`,
     delete: (what, action) => `${enReason(motiveOf('en', action))}deletes ${what}`,
-    'add-version': (what) => `none has this template: creates ${what}`,
+    'add-version': (what) => `the Pod template is new: creates ${what}`,
     'finish-job': (what, { hasFailed }) =>
       hasFailed ? `gives up: marks ${what} as failed` : `enough Pods succeeded: completes ${what}`,
     'fail-to-create': (_what, { refusal }) =>
@@ -61,35 +71,38 @@ const EN = {
       cause
         ? `${REASONS.en.scale(cause)}: ${to > from ? 'grows' : 'shrinks'} ${what} to ${to}`
         : `scales ${what} from ${from} to ${to}`,
-    adopt: (what) => `${what} matches the selector: adopts it`,
+    adopt: (what, _action, isPlural) =>
+      `${what} ${isPlural ? 'match' : 'matches'} the selector: adopts ${enObject(isPlural)}`,
     release: (what, { isUnselected }) => `${isUnselected ? 'labels do not match: ' : ''}no longer counts ${what}`,
     bind: (what, { node }) => `chooses ${node} for ${what}`,
     'find-no-node': (what, { obstacle }) =>
       `${enReason(obstacle && REASONS.en.obstacles[obstacle])}no node fits ${what}`,
     'select-node': (what, { node }) => `chooses ${node} first, and notes it on ${what}`,
     'bind-volume': (what, { volume }) => `binds ${what} to ${volume}`,
-    'release-volume': (what) => `its claim is gone: marks ${what} Released`,
-    'delete-volume': (what) => `policy is Delete: deletes ${what} and its disk`,
-    'unprotect-claim': (what) => `no Pod uses ${what} any more: lets it go`,
+    'release-volume': (what, _action, isPlural) =>
+      `${isPlural ? 'their claims are' : 'its claim is'} gone: marks ${what} Released`,
+    'delete-volume': (what, _action, isPlural) =>
+      `policy is Delete: deletes ${what} and ${isPlural ? 'their disks' : 'its disk'}`,
+    'unprotect-claim': (what, _action, isPlural) => `no Pod uses ${what} any more: lets ${enObject(isPlural)} go`,
     'mark-ready': (what, { isUnprobed }) => `${isUnprobed ? 'runs, and has no probe: ' : ''}marks ${what} as ready`,
     'mark-not-ready': (what) => `marks ${what} as not ready`,
-    'mark-silent': (what) => `heard nothing from ${what}: marks it not ready`,
-    cordon: (what) => `cordons ${what}: it gets no new Pods`,
-    uncordon: (what) => `uncordons ${what}: it can get new Pods`,
+    'mark-silent': (what, _action, isPlural) => `heard nothing from ${what}: marks ${enObject(isPlural)} not ready`,
+    cordon: (what, _action, isPlural) => `cordons ${what}: ${isPlural ? 'they get' : 'it gets'} no new Pods`,
+    uncordon: (what, _action, isPlural) => `uncordons ${what}: ${enSubject(isPlural)} can get new Pods`,
     'list-endpoint': (what, { cause }) =>
       `${cause === 'selector' ? 'labels match' : 'now ready'}: adds ${what} to the list`,
     'unlist-endpoint': (what, { cause }) =>
       cause === 'readiness'
-        ? `${what} is not ready: notes that in the list`
+        ? `marks ${what} as not ready in the Service's list`
         : `${enReason(cause && REASONS.en.unlistings[cause])}takes ${what} off the list`,
     receive: (what) => `learns that ${what} should run here`,
     start: (what, { isInit }) => `starts ${enContainer(what, isInit)}`,
     restart: (what, { cause }) => `${enReason(cause && REASONS.en.stops[cause])}restarts ${what}`,
     'fail-to-start': (what, { reason }) =>
       isPullFailure(reason) ? `cannot pull the image of ${what}` : `cannot start ${what}`,
-    'find-unready': (what) => `probes ${what}: it is not ready yet`,
-    'notice-exit': (what, { reason, isInit, container }) =>
-      `sees that ${container ? `${container} in ${what}` : enContainer(what, isInit)} ${EXITS[reason]?.en ?? 'has crashed'}`,
+    'find-unready': (what, _action, isPlural) => `probes ${what}: ${isPlural ? 'they are' : 'it is'} not ready yet`,
+    'notice-exit': (what, { reason, isInit, container }, isPlural) =>
+      `sees that ${container ? `${container} in ${what}` : enContainer(what, isInit)} ${enExit(reason, isPlural && !container && !isInit)}`,
     'probe-pass': (what, { probe }) => `probes ${what}: ${PROBES[probe].en} passes`,
     'probe-fail': (what, { probe, failures, threshold }) =>
       `probes ${what}: ${PROBES[probe].en} fails, ${failures} of ${threshold}`,
@@ -141,7 +154,8 @@ const EN = {
   stopped: 'is not running',
   after: (input: string) => `after “${input}”`,
   inNewRun: (input: string) => `in a new cluster with “${input}”`,
-  beforeInput: 'since the start',
+  /** What stands before and after the time, until the reader has done something. */
+  sinceStart: { before: '', after: 'since the start' },
   previous: 'Previous act',
   next: 'Next act',
   list: 'Who did what',
@@ -151,7 +165,7 @@ const ZH_CN: typeof EN = {
   acts: {
     create: (what, action) => `${zhReason(motiveOf('zh-cn', action))}创建 ${what}`,
     delete: (what, action) => `${zhReason(motiveOf('zh-cn', action))}删除 ${what}`,
-    'add-version': (what) => `尚无匹配此模板的：创建 ${what}`,
+    'add-version': (what) => `有新的 Pod 模板：创建 ${what}`,
     'finish-job': (what, { hasFailed }) =>
       hasFailed ? `不再重试：把 ${what} 标记为失败` : `成功数已达标：把 ${what} 标记为完成`,
     'fail-to-create': (_what, { refusal }) =>
@@ -182,7 +196,7 @@ const ZH_CN: typeof EN = {
     'list-endpoint': (what, { cause }) => `${cause === 'selector' ? '标签匹配' : '已就绪'}：把 ${what} 加入列表`,
     'unlist-endpoint': (what, { cause }) =>
       cause === 'readiness'
-        ? `${what} 未就绪：在列表中注明`
+        ? `在 Service 的列表中把 ${what} 标为未就绪`
         : `${zhReason(cause && REASONS['zh-cn'].unlistings[cause])}把 ${what} 移出列表`,
     receive: (what) => `得知 ${what} 应在这里运行`,
     start: (what, { isInit }) => `启动 ${what}${isInit ? ' 的 Init 容器' : ''}`,
@@ -241,7 +255,7 @@ const ZH_CN: typeof EN = {
   stopped: '没有运行',
   after: (input) => `自“${input}”起`,
   inNewRun: (input) => `在新集群中（${input}）`,
-  beforeInput: '自开始起',
+  sinceStart: { before: '已运行 ', after: '' },
   previous: '上一个动作',
   next: '下一个动作',
   list: '谁做了什么',

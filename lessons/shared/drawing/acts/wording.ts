@@ -45,8 +45,8 @@ export function actText(wording: Wording, acts: readonly Act[]): string {
   const nodes = unique(acts.flatMap(({ action }) => (action.type === 'bind' ? action.node : [])))
   if (nodes.length > 1) return strings.bindSeveral(what)
   const action = commonAction(acts)
-  const text = strings.acts[action.type] as (what: string, action: Action) => string
-  return text(what, action).replace(SPACE_BETWEEN_HAN, '')
+  const text = strings.acts[action.type] as (what: string, action: Action, isPlural: boolean) => string
+  return text(what, action, what !== subjectsText(wording, subjects.slice(0, 1))).replace(SPACE_BETWEEN_HAN, '')
 }
 
 /** The difference that an actor sees just before these acts. */

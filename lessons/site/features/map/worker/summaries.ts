@@ -156,7 +156,9 @@ const SUMMARIES: Readonly<Record<string, (object: never) => Summary>> = {
     tags: tag('kind', jsonTextAt(object, 'spec', 'names', 'kind')),
   }),
   'Gateway.gateway.networking.k8s.io': ({ spec }: Gateway) => ({
-    tags: spec.listeners.flatMap(({ protocol, hostname = '', port }) => tag(protocol, `${hostname}:${port}`)),
+    tags: spec.listeners.flatMap(({ protocol, hostname, port }) =>
+      tag(protocol, hostname ? `${hostname}:${port}` : port),
+    ),
   }),
 }
 
