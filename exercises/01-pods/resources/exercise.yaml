@@ -28,6 +28,9 @@ tasks:
         - absent: { resource: deployments.apps, name: thumbnailer }
           where: { "spec.template.spec.containers[*].resources.limits.memory": "0" }
           message: no-limit
+        - absent: { resource: deployments.apps, name: thumbnailer }
+          where: { "spec.template.spec.containers[*].resources.limits.memory": "<=1Ki" }
+          message: wrong-unit
         - object: { resource: pods, labels: { app: thumbnailer } }
           where:
             metadata.deletionTimestamp: absent
@@ -41,6 +44,11 @@ tasks:
     weight: 2
     check:
       all:
+        # This only chooses the message. It passes whenever the next check does.
+        - any:
+            - { object: { resource: deployments.apps, name: db }, where: { status.readyReplicas: ">=1", status.unavailableReplicas: absent } }
+            - { absent: { resource: deployments.apps, name: db }, where: { "spec.template.spec.containers[*].resources.limits.memory": "<=1Ki" } }
+          message: wrong-unit
         - { object: { resource: deployments.apps, name: db }, where: { status.readyReplicas: ">=1", status.unavailableReplicas: absent }, message: not-scheduled }
         - object: { resource: pods, labels: { app: db } }
           where: { metadata.deletionTimestamp: absent, status.phase: Running, status.qosClass: Guaranteed }

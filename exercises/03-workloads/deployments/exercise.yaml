@@ -40,9 +40,17 @@ tasks:
     mode: edge
     needs: [four-replicas]
     check:
-      object: { resource: nodes, name: node-2 }
-      where: { "status.conditions[type=Ready].status": Unknown }
-      message: node-still-ready
+      all:
+        # This only chooses the message. It passes whenever the next check does.
+        - any:
+            - { object: { resource: nodes, name: node-2 }, where: { "status.conditions[type=Ready].status": Unknown } }
+            - all:
+                - { absent: { resource: nodes, name: node-1 }, where: { "status.conditions[type=Ready].status": Unknown } }
+                - { absent: { resource: nodes, name: node-3 }, where: { "status.conditions[type=Ready].status": Unknown } }
+          message: other-node-lost
+        - object: { resource: nodes, name: node-2 }
+          where: { "status.conditions[type=Ready].status": Unknown }
+          message: node-still-ready
   healed:
     mode: level
     needs: [six-replicas, pod-killed, node-lost]
