@@ -9,6 +9,7 @@ import { unbrokenFlags } from './lessons/site/build/markdown/flags.ts'
 import { kindIcons } from './lessons/site/build/markdown/kinds.ts'
 import { linkPlugin } from './lessons/site/build/markdown/links.ts'
 import { ownCommandMentions } from './lessons/site/build/markdown/own-commands.ts'
+import { shopWindowMention } from './lessons/site/build/markdown/shop-window.ts'
 import { responsiveTables } from './lessons/site/build/markdown/tables.ts'
 import { siteOrigin } from './lessons/site/build/previews/tags.ts'
 import { withCachedMdx } from './scripts/build/cached-mdx.ts'
@@ -51,7 +52,7 @@ const STYLES = [
 const BASE = process.env.SITE_BASE ?? ''
 
 const markdownProcessor = satteri({
-  hastPlugins: [linkPlugin(BASE), responsiveTables, kindIcons, ownCommandMentions, unbrokenFlags],
+  hastPlugins: [linkPlugin(BASE), responsiveTables, kindIcons, ownCommandMentions, unbrokenFlags, shopWindowMention],
 })
 
 export default defineConfig({
