@@ -119,6 +119,7 @@ const TERMS: readonly (readonly [term: string, chinese: string, rejected: RegExp
   ['not tried', '未经验证', /未试验/],
   ['try to break it', '尝试打破它', /试着打破它/],
   ['pane', '面板', /窗格/],
+  ['Tea Shop', '茶店', /茶具小铺/],
 ]
 
 test.each(TERMS)('the site translates "%s" only as %s', (_term, _chinese, rejected) => {

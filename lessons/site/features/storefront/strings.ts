@@ -36,7 +36,7 @@ export type StorefrontStrings = typeof EN
 
 const ZH_CN: typeof EN = {
   title: '顾客看到的页面',
-  shopName: '茶具小铺',
+  shopName: '茶店',
   products: ['茶壶', '茶杯', '绿茶'],
   prices: ['¥168', '¥58', '¥88'],
   orders: (count) => `${count} 笔订单`,

@@ -77,6 +77,7 @@ async function open(
   const code = await import('./terminal-screen.ts').catch(() => undefined)
   return code?.openTerminal(element, terminal, {
     label: terminal === 'main' ? strings.terminalLabel : strings.terminalLabel.replace(strings.terminal, '$& 2'),
+    tooMuchOutput: strings.tooMuchOutput,
     history: commandHistory(),
     enter: (lines) => enter(terminal, lines, strings),
     press: (press) => sendCommand({ type: 'press', press, terminal }),

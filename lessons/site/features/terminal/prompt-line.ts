@@ -39,6 +39,8 @@ export interface TerminalHost {
   readonly select: (word: string) => void
   readonly history: readonly string[]
   readonly label: string
+  /** What a screen reader says in place of a long output. */
+  readonly tooMuchOutput: string
 }
 
 /** The mutable state of a terminal and its prompt line. */

@@ -157,6 +157,7 @@ function fitTo(element: HTMLElement, promptLine: PromptLine): ResizeObserver {
 }
 
 export function openTerminal(element: HTMLElement, name: TerminalName, host: TerminalHost): TerminalScreen {
+  Terminal.strings.tooMuchOutput = host.tooMuchOutput
   const terminal = newTerminal()
   terminal.open(element)
   measureRowsLater(terminal)
