@@ -98,7 +98,8 @@ function worldsOf(
 }
 
 /** The first frame precedes the first judgement. If that finds the same cluster broken, the run has never been anything else. */
-function judgedFromStart(changes: PropertyTrack['changes'], worlds: readonly World[]): PropertyTrack['changes'] {
+function judgedFromStart(track: ReturnType<typeof trackAt>, worlds: readonly World[]): PropertyTrack['changes'] {
+  const changes = track.changes as PropertyTrack['changes']
   const [first, second, ...later] = changes
   if (first?.state.type !== 'idle' || second?.state.type !== 'broken') return changes
   const start = worlds[first.frame]!
@@ -155,10 +156,7 @@ export function recordPlan(given: RunSetting, plan: RunPlan): PlanRecording {
       says: expectation.text,
       ...('within' in expectation && { deadline: expectation.within }),
       ...verdicts[index]!,
-      changes: judgedFromStart(
-        trackAt(kept.frames, observations.properties, String(index)).changes as PropertyTrack['changes'],
-        worlds,
-      ),
+      changes: judgedFromStart(trackAt(kept.frames, observations.properties, String(index)), worlds),
     }),
   )
   const recorded = { frames, properties, markers, moments: framedMoments(moments, frames, initial.world), ...words }
