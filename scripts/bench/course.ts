@@ -6,6 +6,7 @@
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import type { CommandSample } from '../../tests/bench/commands.ts'
 import type { FrameTimes } from '../../tests/bench/drawing-frames.ts'
 import type { FigureSpeed } from '../../tests/bench/figures.ts'
 import type { FirstLoad } from '../../tests/bench/first-loads.ts'
@@ -21,7 +22,7 @@ interface Sample {
 }
 
 interface Source<Row> {
-  readonly script: 'drawing-frames' | 'figures' | 'first-loads' | 'searches' | 'unseen-figures'
+  readonly script: 'commands' | 'drawing-frames' | 'figures' | 'first-loads' | 'searches' | 'unseen-figures'
   readonly samplesOf: (row: Row) => readonly Sample[]
   /** By default, the worst sample counts. */
   readonly counts?: 'median'
@@ -107,6 +108,17 @@ export const COURSE_GOALS: readonly Goal[] = [
       better: 'lower',
     },
     { script: 'first-loads', samplesOf: ({ name, promptMillis }) => [{ name, value: promptMillis }] },
+  ),
+  pageGoalOf<CommandSample>(
+    {
+      name: 'lesson-command',
+      title: 'the longest time until the command of a button begins to show',
+      unit: ' ms',
+      must: 150,
+      stretch: 75,
+      better: 'lower',
+    },
+    { script: 'commands', samplesOf: ({ name, millis }) => [{ name, value: millis }] },
   ),
   pageGoalOf<FigureSpeed>(
     {

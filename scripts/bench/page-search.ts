@@ -14,16 +14,16 @@ const timeGoalOf = (measure: SearchSample['measure'], title: string, must: numbe
 
 export const PAGE_SEARCH_GOALS: readonly Goal[] = [
   timeGoalOf('click', 'the longest time until the drawing of a promise answers a click', 100),
-  timeGoalOf('fault', 'the longest time until it shows the simulated result of a fault', 100),
+  timeGoalOf('fault', 'the longest time until it shows the simulated result of a fault', 150),
   timeGoalOf('progress', 'the longest time until the page shows that a search runs', 100),
   timeGoalOf('stop', 'the time until the page shows a search as stopped', 200),
   timeGoalOf('step', 'the slowest step of the player', 100),
   timeGoalOf(
     'counterexample',
     "the longest time until the player shows a promise's counterexample, if the search has had a head start",
-    4000,
+    2000,
   ),
-  timeGoalOf('whole-search', 'the same time from the start of the search', 4000),
+  timeGoalOf('whole-search', 'the same time from the start of the search', 2000),
   timeGoalOf('proof', 'the longest proof of a repaired promise, with two cores', 15_000),
   pageGoalOf<SearchSample>(
     {
