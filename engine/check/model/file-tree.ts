@@ -6,6 +6,7 @@
 
 import { strToU8 } from 'fflate'
 import { cleanPath } from '../../kubectl/paths.ts'
+import { utf8Bytes } from '../../std/base64.ts'
 import type { DeferredSource } from './outline.ts'
 import type { QueryStore } from './query-store.ts'
 import type { Located, RemoteSource } from './remote-source.ts'
@@ -72,6 +73,9 @@ export function requireAllowed(files: FileTree, path: string, context = ''): voi
 
 export const sortedNames = (files: FileTree, folder: string): readonly string[] => files.list(folder).toSorted()
 
+/** The browser keeps a binary file, such as a packaged chart, as a text whose raw bytes are lone surrogates. */
+const bytesOf = (text: string): Uint8Array => (/\p{Cs}/u.test(text) ? Uint8Array.from(utf8Bytes(text)) : strToU8(text))
+
 /** A file tree in memory. Relative paths start at `workingDirectory`. */
 export function memoryFiles(contents: Readonly<Record<string, string | Uint8Array>>, workingDirectory = '/'): FileTree {
   const realPath = (path: string): string => cleanPath(path.startsWith('/') ? path : `${workingDirectory}/${path}`)
@@ -79,7 +83,7 @@ export function memoryFiles(contents: Readonly<Record<string, string | Uint8Arra
   const folders = new Map<string, Set<string>>([['/', new Set()]])
   for (const [path, content] of Object.entries(contents)) {
     // Decoded texts are cached by the identity of their bytes, and a user of the library may change a buffer between two checks.
-    files.set(realPath(path), typeof content === 'string' ? strToU8(content) : content.subarray())
+    files.set(realPath(path), typeof content === 'string' ? bytesOf(content) : content.subarray())
     const names = realPath(path).split('/').slice(1)
     for (const [depth, name] of names.entries()) {
       const folder = `/${names.slice(0, depth).join('/')}`

@@ -5,24 +5,26 @@
  * It is smaller than the Check of `kubefold init --check`, because a learner must be able to read it, and because a browser searches all
  * of its cases. So it sends no traffic, and its faults start before the release.
  */
+import { isTcp } from '../../api/port-protocol.ts'
 import { selectorOfLabels, selectorText } from '../../api/selector.ts'
-import type { Service } from '../../api/types.generated.ts'
+import type { Service, ServicePort } from '../../api/types.generated.ts'
 import { withoutTagAndDigest } from '../../images/registry/image-reference.ts'
 import { type Bilingual, bilingual } from '../../std/bilingual.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { doubleQuotedYaml, yamlScalar } from '../../std/flow-yaml.ts'
 import { unique } from '../../std/lists.ts'
 import { serviceBackends } from '../deploy/calls/resolve.ts'
+import { isForMetrics } from '../deploy/monitor/routes.ts'
 import type { SourceConfig } from '../model/config.ts'
 import { indexManifests } from '../model/inventory.ts'
 import type { Manifest } from '../model/manifest.ts'
 import { ORDINARY_PROGRAM } from '../model/ordinary-program.ts'
 import { type DecodedManifest, hasRollouts, type Workload } from '../model/workload.ts'
 import { checkPreparer, type GeneratedCheckOptions } from '../specs/generated-checks.ts'
-import { hostOf, schemeOf, servedPortsOf, urlOf } from '../specs/programs/calls/addresses.ts'
+import { hostOf, schemeOf, urlOf } from '../specs/programs/calls/addresses.ts'
 import { membersOf } from '../specs/programs/calls/members.ts'
 import { probePathsOf } from '../specs/programs/calls/request-paths.ts'
-import { answersUsers } from '../specs/programs/calls/route-tests.ts'
+import { answersUsers, failureOf } from '../specs/programs/calls/route-tests.ts'
 import { checkText, isRestartable, isSingleInstance, restartCommand, sourceEntry } from './template.ts'
 
 type Language = keyof Bilingual
@@ -33,12 +35,14 @@ export interface ServedService {
   readonly workloads: readonly Workload[]
 }
 
-/** The Services that have a port, and select a Deployment, a StatefulSet or a DaemonSet of the same manifests. */
+const tcpPortsOf = ({ spec }: Service): readonly ServicePort[] => (spec?.ports ?? []).filter(isTcp)
+
+/** The Services that have a TCP port, and select a Deployment, a StatefulSet or a DaemonSet of the same manifests. */
 export function servedServicesOf(manifests: readonly Manifest[]): readonly ServedService[] {
   const index = indexManifests(manifests)
   return index
     .all<Service>('Service')
-    .filter(({ object }) => object.spec?.ports?.length)
+    .filter(({ object }) => tcpPortsOf(object).length > 0)
     .map((service) => ({ service, workloads: serviceBackends(service, [index]).filter(hasRollouts) }))
     .filter(({ workloads }) => workloads.length > 0)
 }
@@ -46,37 +50,44 @@ export function servedServicesOf(manifests: readonly Manifest[]): readonly Serve
 /** What the Check has to say about a Service, and only a deployment of the manifests shows. */
 interface Observed {
   readonly url: string
+  /** A NetworkPolicy keeps out the client of `answers`, which connects from the nodes. */
+  readonly isIsolated?: boolean
   /** The repositories of the Service's images that run as stand-ins, and of those that kubefold models. */
   readonly unknownImages: readonly string[]
   readonly modelledImages: readonly string[]
 }
 
+/** The manifests alone choose the port. Choosing one that works would hide the mistake in one that does not. */
+function mainPortOf({ name, object }: DecodedManifest<Service>): number {
+  const ports = tcpPortsOf(object)
+  const forUsers = ports.filter((one) => !isForMetrics(name, one.name ?? ''))
+  return (forUsers.find(({ port }) => schemeOf(object, port)) ?? forUsers[0] ?? ports[0]!).port
+}
+
 /** Manifests that do not start still get a Check, whose first run says what is wrong. */
 function observe(options: GeneratedCheckOptions, { service, workloads }: ServedService): Observed {
   const host = hostOf(service)
-  const urlAt = (port: number, path: string): string => urlOf(schemeOf(service.object, port), host, port, path)
-  const firstUrl = urlAt(service.object.spec.ports![0]!.port, '/')
+  const port = mainPortOf(service)
+  const urlAt = (path: string): string => urlOf(schemeOf(service.object, port), host, port, path)
+  // Only the deployment is needed, but a Check must expect something.
   const prepared = checkPreparer(options)({ expect: [{ always: 'true' }] })
-  if ('errors' in prepared) return { url: firstUrl, unknownImages: [], modelledImages: [] }
+  if ('errors' in prepared) return { url: urlAt('/'), unknownImages: [], modelledImages: [] }
 
   const { world, images } = prepared.deployed
+  // The first container of a Pod is taken to be its server, and the others to be sidecars.
   const servers = workloads
     .flatMap((workload) => membersOf(workload, images, options.environment.config.images))
     .filter(({ isFirst }) => isFirst)
-  const ports = servedPortsOf(world, workloads[0]!)
-    .filter((served) => served.service.metadata.name === service.name)
-    .map(({ port }) => port)
   // A modelled server may have nothing at `/`. A bare connection is the last resort.
-  const paths = unique(['/', ...servers.flatMap(probePathsOf)])
-  const urls = [
-    ...ports.flatMap((port) => paths.map((path) => urlAt(port, path))),
-    ...ports.map((port) => `${host}:${port}`),
-  ]
+  const urls = [...unique(['/', ...servers.flatMap(probePathsOf)]).map(urlAt), `${host}:${port}`]
+  const requestsTo = (url: string) => ({ name: service.name, url, rate: 1 })
+  const url = urls.find((one) => answersUsers(world, requestsTo(one))) ?? urlAt('/')
   const undescribed = servers.filter(({ rule }) => !rule)
   const imagesWith = (isStandIn: boolean): readonly string[] =>
     unique(undescribed.filter((one) => one.isStandIn === isStandIn).map(({ spec }) => withoutTagAndDigest(spec.image!)))
   return {
-    url: urls.find((url) => answersUsers(world, { name: service.name, url, rate: 1 })) ?? firstUrl,
+    url,
+    isIsolated: failureOf(world, requestsTo(url))?.reason === 'denied',
     unknownImages: imagesWith(true),
     modelledImages: imagesWith(false),
   }
@@ -93,6 +104,10 @@ const COMMENTS = {
   ),
   faults: bilingual('# One fault, in the first five seconds.', '# 在前 5 秒内注入一个故障。'),
   steps: bilingual('# Then a release replaces every Pod.', '# 随后，一次发布会替换所有 Pod。'),
+  isolated: bilingual(
+    '# A NetworkPolicy keeps out the test client, so no request is sent.',
+    '# NetworkPolicy 会拦截测试客户端，因此这里不发送请求。',
+  ),
   onePod: bilingual(
     '# It cannot simply get a second Pod, so it only has to recover.',
     '# 它不能简单地增加第二个 Pod，所以只要求它能够恢复。',
@@ -107,28 +122,34 @@ function imageLines({ unknownImages, modelledImages }: Observed, language: Langu
   return slower.length > 0 ? [COMMENTS.modelledImages[language], `# images: [${slower.join(', ')}]`] : []
 }
 
-function expectationLines({ service, workloads }: ServedService, url: string, language: Language): readonly string[] {
+function expectationLines(
+  { service, workloads }: ServedService,
+  { url, isIsolated }: Observed,
+  language: Language,
+): readonly string[] {
   const { name } = service
   const nameLine = (english: string, chinese: string): string =>
     `- name: ${yamlScalar(bilingual(english, chinese)[language])}`
-  const answers = `answers(${celString(url)})`
-  const pods = `pods.labelled(${celString(selectorText(selectorOfLabels(service.object.spec.selector!)))})`
-  // With `eventually`, the run would end before the last old Pod has stopped.
+  const selector = selectorText(selectorOfLabels(service.object.spec.selector!))
+  const hasReadyPod = conditionYaml(`pods.labelled(${celString(selector)}).ready().size() >= 1`)
+  const answers = conditionYaml(`answers(${celString(url)})`)
+  const isolation = isIsolated ? [COMMENTS.isolated[language]] : []
+  // A run ends when its expectations are decided. `for` makes it last until the old Pods have stopped.
   const finishes = [nameLine('The release finishes', '发布能够完成'), '  stable: rolledOut()', '  for: 1m']
   if (workloads.every((workload) => isSingleInstance(workload, url)))
     return [
+      ...isolation,
       COMMENTS.onePod[language],
       nameLine(`${name} is back within five minutes`, `${name} 在五分钟内恢复`),
-      `  when: ${doubleQuotedYaml(`!${answers}`)}`,
-      `  then: ${conditionYaml(answers)}`,
-      '  within: 5m',
+      `  stable: ${isIsolated ? hasReadyPod : answers}`,
+      '  for: 1m',
       ...finishes,
     ]
+  const alwaysAnswers = [nameLine(`${name} always answers`, `${name} 始终有响应`), `  always: ${answers}`]
   return [
-    nameLine(`${name} always answers`, `${name} 始终有响应`),
-    `  always: ${conditionYaml(answers)}`,
+    ...(isIsolated ? isolation : alwaysAnswers),
     nameLine('At least one Pod is ready', '至少有一个 Pod 就绪'),
-    `  always: ${conditionYaml(`${pods}.ready().size() >= 1`)}`,
+    `  always: ${hasReadyPod}`,
     ...finishes,
   ]
 }
@@ -172,7 +193,7 @@ export function serviceCheckText(request: ServiceCheckRequest): string {
     '  search: exhaustive',
     ...(restarted.length > 0 ? release : []),
     'expect:',
-    ...expectationLines(served, observed.url, language),
+    ...expectationLines(served, observed, language),
   ]
   return checkText(served.service.name, spec)
 }

@@ -61,9 +61,6 @@ export type EndpointCause = 'readiness' | 'selector' | 'deletion'
 /** Why a controller that does not only count creates or deletes an object. */
 export type Duty = 'completions' | 'schedule' | 'ordinal' | 'claim-template' | 'bare-node' | 'namespace' | 'owner'
 
-/** The admission check that has refused a Pod. */
-export type Refusal = AdmissionCheck
-
 /** A probe whose failure makes the kubelet replace the container. */
 export type FatalProbe = Exclude<ProbeKind, 'readiness'>
 
@@ -85,7 +82,7 @@ export type Write =
   /** The Deployment controller creates a ReplicaSet, because none has the Deployment's template. */
   | { readonly type: 'add-version' }
   /** A ReplicaSet reports that the API server has refused its new Pod. */
-  | { readonly type: 'fail-to-create'; readonly refusal?: Refusal | undefined }
+  | { readonly type: 'fail-to-create'; readonly refusal?: AdmissionCheck | undefined }
   | { readonly type: 'delete'; readonly count?: PodCount | undefined; readonly duty?: Duty | undefined }
   /** Gives a Job the condition `Complete` or `Failed`. */
   | { readonly type: 'finish-job'; readonly hasFailed: boolean }

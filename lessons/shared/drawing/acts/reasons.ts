@@ -1,18 +1,11 @@
 /** The reasons that actors give for their acts, in English and Chinese. A message starts with its reason, as in "had 3, wants 4: creates web D". */
-import type {
-  Duty,
-  EndpointCause,
-  EvictionCause,
-  Obstacle,
-  PodCount,
-  Refusal,
-  ScaleCause,
-} from '#engine/cluster/acts/act.ts'
+import type { AdmissionCheck } from '#engine/apiserver/admission/refusal-phrases.ts'
+import type { Duty, EndpointCause, EvictionCause, Obstacle, PodCount, ScaleCause } from '#engine/cluster/acts/act.ts'
 
 interface Reasons {
   readonly count: (count: PodCount) => string
   readonly duties: Readonly<Record<Duty, string>>
-  readonly refusals: Readonly<Record<Refusal, string>>
+  readonly refusals: Readonly<Record<AdmissionCheck, string>>
   readonly scale: (cause: ScaleCause) => string
   readonly obstacles: Readonly<Record<Obstacle, string>>
   readonly evictions: Readonly<Record<EvictionCause, string>>

@@ -5,7 +5,7 @@ import type { Files } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
 import { downloadWithPackage } from '../files/download.ts'
 import { fileStrings } from '../files/strings.ts'
-import { downloadedFiles, FOLDER_NAME } from './folder.ts'
+import { FOLDER_NAME } from './folder.ts'
 import { OWN_STRINGS } from './strings.ts'
 
 interface DownloadFolderProps {
@@ -17,7 +17,7 @@ interface DownloadFolderProps {
 export function DownloadFolder({ files, language, isMain = false }: DownloadFolderProps): JSX.Element {
   const [isComplete, setComplete] = useState(true)
   const download = async (): Promise<void> =>
-    setComplete(await downloadWithPackage(FOLDER_NAME, downloadedFiles(files), import.meta.env.BASE_URL))
+    setComplete(await downloadWithPackage(FOLDER_NAME, files, import.meta.env.BASE_URL))
   return (
     <>
       <button type="button" class={isMain ? 'main' : ''} onClick={download}>

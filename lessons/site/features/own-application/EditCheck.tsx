@@ -8,6 +8,7 @@ import type { Language } from '../../platform/language.ts'
 import { FilesEditor } from '../files/FilesEditor.tsx'
 import { useAnswer } from '../player/connection.ts'
 import { PROMISE_STRINGS } from '../promises/strings.ts'
+import { textPathsOf } from './folder.ts'
 import { OWN_STRINGS } from './strings.ts'
 import { ownWorker } from './worker.ts'
 
@@ -23,7 +24,7 @@ interface EditCheckProps {
 export function EditCheck({ source, language, tools, onChange, onAttack }: EditCheckProps): JSX.Element {
   const strings = OWN_STRINGS[language]
   const { files, path: checkPath } = source
-  // An edit withdraws the question, and its answer too.
+  // The files that "Attack it" has sent to be validated. An edit clears them, which also hides the problem that they had.
   const [asked, setAsked] = useState<CheckSource>()
   const { value, error, isPending } = useAnswer(
     async () => asked && ownWorker.call.readOwnPromise(asked, language),
@@ -61,7 +62,7 @@ export function EditCheck({ source, language, tools, onChange, onAttack }: EditC
       <div class="promise-editor">
         <FilesEditor
           {...{ files, cited }}
-          editable={[checkPath, ...Object.keys(files)]}
+          editable={[checkPath, ...textPathsOf(files)]}
           onChange={edit}
           onSave={attack}
         />

@@ -1,6 +1,6 @@
 /** The third step: the stages that every promise has, on the learner's files. */
 import type { ComponentChildren, JSX } from 'preact'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import { bilingual } from '#engine/std/bilingual.ts'
 import type { PromiseTask } from '#exercises/promises/task.ts'
@@ -8,6 +8,7 @@ import { Card } from '#shared/player/card.ts'
 import type { Language } from '../../platform/language.ts'
 import { useAnswer, useConnection } from '../player/connection.ts'
 import { Waiting } from '../player/parts.tsx'
+import { LIVE_STRINGS } from '../player/strings.ts'
 import { ContestStage } from '../promises/ContestStage.tsx'
 import { filesPane } from '../promises/panes.tsx'
 import { RepairStage } from '../promises/RepairStage.tsx'
@@ -15,6 +16,7 @@ import type { Setting } from '../promises/setting.ts'
 import { PROMISE_STRINGS } from '../promises/strings.ts'
 import { NO_WORK, type PromiseStage, type PromiseWork } from '../promises/work.ts'
 import { DownloadFolder } from './DownloadFolder.tsx'
+import { textPathsOf } from './folder.ts'
 import type { OwnPromise } from './read-promise.ts'
 import { OWN_STRINGS } from './strings.ts'
 import { currentSource, type OwnFiles } from './work.ts'
@@ -35,7 +37,7 @@ function taskOf({ files, path: checkPath }: CheckSource, { title, budget }: OwnP
     title: bilingual(title, title),
     mode: 'read',
     files,
-    editable: Object.keys(files).filter((path) => path !== checkPath),
+    editable: textPathsOf(files).filter((path) => path !== checkPath),
     budget,
     also: [],
     hints: [],
@@ -48,11 +50,11 @@ function Stages(props: OwnLoopProps & { readonly promise: OwnPromise }): JSX.Ele
   const connection = useConnection(language)
   const task = useMemo(() => taskOf(own.attacked, promise), [own.attacked, promise])
   const firstStage = Object.keys(own.repair).length > 0 ? 'repair' : 'attack'
-  // Only the files outlast the page.
-  const [passing, setPassing] = useState<PromiseWork>({ ...NO_WORK, stage: firstStage })
-  const work = { ...passing, files: own.repair }
+  // The stage, the faults and the hint are not stored, so a reload starts them again.
+  const [unstored, setUnstored] = useState<PromiseWork>({ ...NO_WORK, stage: firstStage })
+  const work = { ...unstored, files: own.repair }
   const change = (changes: Partial<PromiseWork>): void => {
-    setPassing((now) => ({ ...now, ...changes }))
+    setUnstored((now) => ({ ...now, ...changes }))
     if (changes.files) save({ ...own, repair: changes.files })
   }
   const goTo = (stage: PromiseStage): void => change({ stage })
@@ -78,17 +80,30 @@ function Stages(props: OwnLoopProps & { readonly promise: OwnPromise }): JSX.Ele
 }
 
 export function OwnLoop(props: OwnLoopProps): JSX.Element {
-  const { own, language, onEditCheck } = props
+  const { own, language, tools, onEditCheck } = props
   const strings = OWN_STRINGS[language]
-  const answer = useAnswer(() => ownWorker.call.readOwnPromise(own.attacked, language), [own.attacked])
-  const { value } = answer
+  const [attempt, setAttempt] = useState(0)
+  // Another tab's repair gives a new object with the same files.
+  const question = [JSON.stringify(own.attacked), attempt]
+  const { value, error, isPending } = useAnswer(() => ownWorker.call.readOwnPromise(own.attacked, language), question)
+  const answer = isPending ? undefined : value
+  if (answer && 'budget' in answer) return <Stages {...props} promise={answer} />
   // Stored files may have a problem that an earlier release did not find.
-  const hasProblem = answer.error !== undefined || (value !== undefined && 'message' in value)
-  useEffect(() => void (hasProblem && onEditCheck()), [hasProblem])
-  if (value && 'budget' in value) return <Stages {...props} promise={value} />
+  const problem = answer ? `${answer.file}:${answer.line}: ${answer.message}` : error
+  const action = (
+    <button type="button" class="main" onClick={answer ? onEditCheck : () => setAttempt(attempt + 1)}>
+      {answer ? strings.editCheck : LIVE_STRINGS[language].retry}
+    </button>
+  )
   return (
-    <Card language={language} title={strings.title} lead={strings.deploying}>
-      <Waiting answer={{}} language={language} />
+    <Card
+      language={language}
+      title={strings.title}
+      lead={isPending && strings.deploying}
+      controls={tools}
+      actions={!isPending && action}
+    >
+      <Waiting answer={{ error: problem }} language={language} />
     </Card>
   )
 }

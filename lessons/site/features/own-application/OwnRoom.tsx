@@ -28,16 +28,17 @@ function CurrentStep({ language, template }: OwnApplicationProps): JSX.Element {
   const [step, setStep] = useState<Step>(isRepairing ? 'loop' : 'check')
   const dropped = useUiState((state) => state.filesForPromise)
   useEffect(() => dropped && setStep('bring'), [dropped])
-  // Whatever the learner sees beside the Check is what the next attack meets, so earlier repairs become part of it.
-  const editCheck = (attacked: CheckSource): void => {
-    save({ attacked, repair: {} })
+  const saveAsAttacked = (attacked: CheckSource): void => save({ attacked, repair: {} })
+  // The next attack is on the files as they are now, so a repair becomes part of the files that are attacked.
+  const showCheckOf = (source: CheckSource): void => {
+    saveAsAttacked(source)
     setStep('check')
   }
   if (step === 'bring' || !own)
     return (
       <Bring
         {...{ language, template }}
-        onChosen={editCheck}
+        onChosen={showCheckOf}
         onBack={own && (() => setStep(isRepairing ? 'loop' : 'check'))}
       />
     )
@@ -52,8 +53,8 @@ function CurrentStep({ language, template }: OwnApplicationProps): JSX.Element {
     </>
   )
   if (step === 'check')
-    return <EditCheck {...{ source, language, tools }} onChange={editCheck} onAttack={() => setStep('loop')} />
-  return <OwnLoop {...{ own, save, language, tools }} onEditCheck={() => editCheck(source)} />
+    return <EditCheck {...{ source, language, tools }} onChange={saveAsAttacked} onAttack={() => setStep('loop')} />
+  return <OwnLoop {...{ own, save, language, tools }} onEditCheck={() => showCheckOf(source)} />
 }
 
 export const OwnRoom = (props: OwnApplicationProps): JSX.Element => (

@@ -8,11 +8,12 @@ import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import { judgePromise } from '#exercises/promises/judge.ts'
 import { packagePaths } from '../files/workflow-package.ts'
-import { downloadedFiles, templateFiles, WORKFLOW, WORKFLOW_PATH } from './folder.ts'
+import { templateFiles, WORKFLOW } from './folder.ts'
 import { offerFor, sourceFor } from './service.ts'
 
 const ROOT = join(import.meta.dirname, '../../../..')
 const lessonFile = (name) => readFileSync(join(ROOT, 'lessons/12-beyond/your-own-application', name), 'utf8')
+const WORKFLOW_PATH = '.github/workflows/kubefold.yml'
 const TEMPLATE = lessonFile('scene/app.yaml')
 const REPAIRED = `${TEMPLATE}          lifecycle: { preStop: { sleep: { seconds: 5 } } }\n`
 const WITHOUT_PROBE = REPAIRED.replace(/ *readinessProbe:.*\n/, '')
@@ -26,7 +27,7 @@ function withSlowProgram({ files, path }) {
 test.each(['en', 'zh-cn'])('the lesson in %s shows the Check and the workflow that the learner gets', (language) => {
   const { files, path } = sourceOf(templateFiles(TEMPLATE), language)
   expect(lessonFile(`${language}.mdx`)).toContain(`\`\`\`yaml\n${files[path]}\`\`\``)
-  expect(lessonFile(`${language}.mdx`)).toContain(`\`\`\`yaml\n${WORKFLOW}\`\`\``)
+  expect(lessonFile(`${language}.mdx`)).toContain(`\`\`\`yaml title="kubefold.yml"\n${WORKFLOW}\`\`\``)
 })
 
 test('the promise breaks and holds where the lesson says so', () => {
@@ -36,6 +37,7 @@ test('the promise breaks and holds where the lesson says so', () => {
   expect(verdictOf(WITHOUT_PROBE)).toBe('kept')
   expect(verdictOf(WITHOUT_PROBE, withSlowProgram)).toBe('broken')
   expect(verdictOf(REPAIRED, withSlowProgram)).toBe('kept')
+  expect(verdictOf(REPAIRED.replace('replicas: 2', 'replicas: 1'), withSlowProgram)).toBe('broken')
 })
 
 test('an unknown image without a readiness probe has a run that breaks the promise', () => {
@@ -47,7 +49,7 @@ test.each([
   ['the template', templateFiles(REPAIRED)],
   ['a folder with its manifests at the top', { 'app.yaml': REPAIRED }],
 ])('the download of %s passes the check of its own workflow', (_name, brought) => {
-  const files = downloadedFiles(sourceOf(brought).files)
+  const { files } = sourceOf(brought)
   expect(Object.keys(files).sort()).toEqual([WORKFLOW_PATH, 'checks/my-app.yaml', ...Object.keys(brought)].sort())
   expect(packagePaths(files)).toEqual(['kubefold-cli.tgz'])
 

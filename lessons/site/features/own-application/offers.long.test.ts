@@ -1,6 +1,7 @@
 /** Which Services a learner is offered, what the Check says about the chosen one, and what keeps a Check from being played. */
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { packChart } from '#engine/helm/archive.ts'
 import { offerFor, readOwnPromise, sourceFor } from './service.ts'
 
 const workload = (name, container, { kind = 'Deployment', spec = {}, namespace } = {}) => ({
@@ -35,6 +36,7 @@ function specOf(...objects) {
 test('only a Service with a port and a workload is offered', () => {
   const others = [
     service('typo', [{ port: 80 }], { selector: { app: 'wbe' } }),
+    service('dns', [{ port: 53, protocol: 'UDP' }], { selector: { app: 'web' } }),
     service('peers', undefined, { selector: { app: 'web' } }),
   ]
   expect(offerFor({ 'k8s/app.yaml': `${WEB}\n---\n${textOf(...others)}` })).toMatchObject({
@@ -62,6 +64,7 @@ test('each overlay is offered, and only the files that the chosen one reads are 
   expect(offerFor(files).services.map(({ name }) => name)).toEqual(['dev-web', 'prod-web'])
   const source = sourceOf(files, 1)
   expect(Object.keys(source.files).sort()).toEqual([
+    '.github/workflows/kubefold.yml',
     'base/kustomization.yaml',
     'base/web.yaml',
     'checks/prod-web.yaml',
@@ -77,20 +80,64 @@ test('a chart and the Config can be played', () => {
   const source = sourceOf({
     'kubefold.yaml': 'apiVersion: kubefold/v1\nkind: Config\nimages: [{match: example.com/web, startup: 1s}]\n',
     'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+    'chart/tls.key': 'not for the browser',
     'chart/values.yaml': 'image: example.com/web:1\n',
     'chart/templates/web.yaml': WEB.replace('nginx:1.27', '{{ .Values.image }}'),
   })
-  expect(Object.keys(source.files)).toHaveLength(5)
+  expect(Object.keys(source.files)).not.toContain('chart/tls.key')
   // The Config has described the image.
   expect(source.files[source.path]).not.toContain('images')
   expect(readOwnPromise(source, 'en')).toMatchObject({ title: 'web always answers' })
 })
 
-test("the learner's own Check is not replaced", () => {
-  expect(sourceOf({ 'deploy/app.yaml': WEB, 'checks/web.yaml': '# mine\n' }).path).toBe('checks/web-2.yaml')
+test('a file that a template reads is kept', () => {
+  const { files } = sourceOf({
+    'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+    'chart/image.txt': 'nginx:1.27',
+    'chart/templates/web.yaml': WEB.replace('nginx:1.27', '{{ .Files.Get "image.txt" }}'),
+  })
+  expect(files['chart/image.txt']).toBe('nginx:1.27')
 })
 
-test('the Check asks the first port that answers, in the namespace of the Service', () => {
+test('a chart keeps its packaged dependency', () => {
+  const metadata = { apiVersion: 'v2', name: 'web', version: '1.0.0' }
+  const source = sourceOf({
+    'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: web, version: 1.0.0}]\n',
+    'chart/charts/web-1.0.0.tgz': packChart({ raw: { 'templates/web.yaml': WEB }, metadata }),
+  })
+  expect(readOwnPromise(source, 'en')).toMatchObject({ title: 'web always answers' })
+})
+
+test("the learner's own Check and workflow are not replaced", () => {
+  const { files } = sourceOf({
+    'deploy/app.yaml': WEB,
+    'checks/web.yaml': '# mine\n',
+    '.github/workflows/kubefold.yml': '# mine\n',
+  })
+  expect(Object.keys(files)).toEqual(['checks/web-2.yaml', 'deploy/app.yaml', '.github/workflows/kubefold-2.yml'])
+})
+
+test('a port that does not work is not passed over for one that does', () => {
+  const ports = [
+    { name: 'http', port: 80, targetPort: 8080 },
+    { name: 'internal', port: 8000, targetPort: 80 },
+  ]
+  expect(specOf(workload('web', NGINX), service('web', ports)).expect[0].always).toBe("answers('http://web/')")
+})
+
+test('a Service behind a NetworkPolicy only promises a ready Pod', () => {
+  const spec = { podSelector: {}, ingress: [{ from: [{ podSelector: {} }] }] }
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'own-namespace' },
+    spec,
+  }
+  const { expect: expectations } = specOf(workload('web', NGINX), service('web', [{ port: 80 }]), policy)
+  expect(expectations.map(({ name }) => name)).toEqual(['At least one Pod is ready', 'The release finishes'])
+})
+
+test('the Check asks the port for HTTP, in the namespace of the Service', () => {
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } }
   const ports = [
     { name: 'admin', port: 9000 },
@@ -115,13 +162,7 @@ test('an unknown image gets a time to start', () => {
 
 test('a single database only has to recover', () => {
   const spec = specOf(workload('cache', { image: 'redis:7' }), service('cache', [{ port: 6379 }]))
-  const [recovery, ...others] = spec.expect
-  expect([recovery.when, recovery.then, recovery.within]).toEqual([
-    "!answers('cache:6379')",
-    "answers('cache:6379')",
-    '5m',
-  ])
-  expect(others).toMatchObject([{ stable: 'rolledOut()' }])
+  expect(spec.expect).toMatchObject([{ stable: "answers('cache:6379')" }, { stable: 'rolledOut()' }])
 })
 
 test('a DaemonSet is not drained, and one that is updated by hand gets no release', () => {

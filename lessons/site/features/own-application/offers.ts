@@ -1,19 +1,22 @@
 /** Finds the Services that a learner can choose among, and writes the Check for the chosen one. It runs in a worker. */
 import { loadSources } from '#engine/check/load/discovery/discover.ts'
+import { recordUses } from '#engine/check/load/discovery/unused-files.ts'
 import { loadEnvironment } from '#engine/check/load/revision.ts'
+import type { Environment } from '#engine/check/model/environment.ts'
 import { type FileTree, memoryFiles } from '#engine/check/model/file-tree.ts'
 import { type Finding, isError } from '#engine/check/model/finding.ts'
 import { titleOf } from '#engine/check/model/identity.ts'
 import { relative } from '#engine/check/model/paths.ts'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import { withReadListener } from '#engine/check/queries/reads.ts'
+import type { LoadedInputs } from '#engine/check/specs/inputs/inputs.ts'
 import { servedServicesOf, serviceCheckText } from '#engine/check/starter-spec/service-check.ts'
 import { checkNameFrom, rankApplications, sourcesOf, withConvertedPaths } from '#engine/check/starter-spec/sources.ts'
-import { inputsOfStarter } from '#engine/check/starter-spec/starter-check.ts'
+import { inputsOfStarter, type StarterRequest } from '#engine/check/starter-spec/starter-check.ts'
 import { configOf, DEFAULT_SEED } from '#engine/check/terminal/run-options.ts'
 import type { Files } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
-import { CHECKS_FOLDER } from './folder.ts'
+import { CHECKS_FOLDER, freePath, workflowFor } from './folder.ts'
 import { type CitedProblem, problemOf } from './read-promise.ts'
 
 export interface OfferedService {
@@ -54,35 +57,55 @@ export function offerFor(files: Files, language: Language): Offer {
   return { services, problems: errors.map((error) => problemOf(error, language)) }
 }
 
-/** The learner may already have a Check of that name, which a copy of the download must not replace. */
-function freeCheckPath(files: FileTree, name: string): string {
-  let path = `${CHECKS_FOLDER}/${name}.yaml`
-  for (let count = 2; files.stat(path); count++) path = `${CHECKS_FOLDER}/${name}-${count}.yaml`
-  return path
+const pick = (files: Files, isWanted: (path: string) => boolean): Files =>
+  Object.fromEntries(Object.entries(files).filter(([path]) => isWanted(path)))
+
+/** What Helm itself takes from a chart's folder. A template may read further files, with `.Files`. */
+const PART_OF_CHART = /(^|\/)((templates|charts|crds)\/|(Chart\.(yaml|lock)|values\.(yaml|schema\.json)|\.helmignore)$)/
+
+interface LoadedForCheck {
+  readonly inputs: LoadedInputs
+  readonly environment: Environment
+  /** The files that the loader has opened. */
+  readonly opened: Files
+  /** The same without those that it has only looked at, such as a key that lies in a chart's folder. */
+  readonly used: Files
 }
 
-/** The new Check, with only those of the learner's files that it reads. A whole repository would not fit in the browser's storage. */
+/** Loads the manifests as the Check will, and notes which files that takes. */
+function loadForCheck(files: Files, check: Pick<StarterRequest, 'file' | 'name' | 'sources'>): LoadedForCheck {
+  const tree = memoryFiles(files)
+  const opened = new Set<string>()
+  const { files: watched, isUsed } = recordUses(withReadListener(tree, ({ path }) => opened.add(tree.realPath(path))))
+  const { environment } = loadEnvironment(watched, configOf(watched, ['.']), undefined)
+  const inputs = inputsOfStarter({ ...check, files: watched, environment, builtImages: [] })
+  const openedFiles = pick(files, (path) => opened.has(tree.realPath(path)))
+  const used = pick(openedFiles, (path) => isUsed(path) || PART_OF_CHART.test(path))
+  return { inputs, environment, opened: openedFiles, used }
+}
+
+const objectsOf = ({ inputs }: LoadedForCheck): string => JSON.stringify(inputs.manifests.map(({ object }) => object))
+
+/**
+ * The new Check and the workflow, with only those of the learner's files that the Check needs. A whole repository would not fit in the
+ * browser's storage, and may hold keys that have nothing to do with the manifests.
+ */
 export function sourceFor(files: Files, chosen: OfferedService, language: Language): CheckSource {
   const tree = memoryFiles(files)
-  const { applications, ranked, config: found } = load(tree)
+  const { applications, ranked, config } = load(tree)
   const application = ranked[chosen.application]!
   const fromCheck = (path: string): string => relative(`/${CHECKS_FOLDER}`, tree.realPath(path)) || '.'
-  const sources = sourcesOf(tree, application, applications, found.sources ?? []).map((source) =>
+  const sources = sourcesOf(tree, application, applications, config.sources ?? []).map((source) =>
     withConvertedPaths(source, fromCheck),
   )
-
-  const read = new Set<string>()
-  const watched = withReadListener(tree, ({ path }) => read.add(tree.realPath(path)))
-  const { environment } = loadEnvironment(watched, configOf(watched, ['.']), undefined)
   const name = checkNameFrom(chosen.name)
-  const file = freeCheckPath(tree, name)
-  const inputs = inputsOfStarter({ files: watched, file, name, sources, environment, builtImages: [] })
+  const file = freePath(files, `${CHECKS_FOLDER}/${name}`, 'yaml')
+  const loaded = loadForCheck(files, { file, name, sources })
+  const isUsedEnough = objectsOf(loadForCheck(loaded.used, { file, name, sources })) === objectsOf(loaded)
+  const needed = isUsedEnough ? loaded.used : loaded.opened
 
-  const offered = servedServicesOf(application.manifests)[chosen.position]!
-  const isChosen = ({ service }: typeof offered): boolean =>
-    service.name === offered.service.name && service.namespace === offered.service.namespace
-  const served = servedServicesOf(inputs.manifests).find(isChosen) ?? offered
+  const { inputs, environment } = loaded
+  const served = servedServicesOf(application.manifests)[chosen.position]!
   const check = serviceCheckText({ inputs, environment, seed: DEFAULT_SEED, sources, served, language })
-  const used = Object.entries(files).filter(([path]) => read.has(tree.realPath(path)))
-  return { files: { [file]: check, ...Object.fromEntries(used) }, path: file }
+  return { files: { [file]: check, ...needed, ...workflowFor(files) }, path: file }
 }

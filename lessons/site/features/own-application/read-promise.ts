@@ -7,7 +7,7 @@ import { bundledEnvironment } from '#engine/library/check-controllers.ts'
 import { budgetOf } from '#exercises/promises/read.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
 import type { Language } from '../../platform/language.ts'
-import { translateCheck, translateCheckPhrase } from '../../session/chinese/check.ts'
+import { findingText } from '../promises/finding-text.ts'
 import { OWN_STRINGS } from './strings.ts'
 
 export interface CitedProblem {
@@ -22,14 +22,9 @@ export interface OwnPromise {
   readonly budget: AttackBudget
 }
 
-/** A sentence for which the terminal has no translation stays English. */
 export function problemOf(finding: Finding, language: Language): CitedProblem {
   const { file, line } = finding.place
-  const { fix = '' } = finding
-  const parts =
-    language === 'en' ? [headline(finding), fix] : [translateCheckPhrase(headline(finding)), translateCheck(fix)]
-  const sentence = parts[0]!.replace(/[^.?。？]$/, language === 'en' ? '$&.' : '$&。')
-  return { file, line, message: `${sentence} ${parts[1]}`.trim() }
+  return { file, line, message: findingText({ headline: headline(finding), fix: finding.fix ?? '' }, language) }
 }
 
 /** It deploys the manifests, so an application that does not become ready is a problem too. */

@@ -4,7 +4,8 @@ import { counted } from '#engine/std/plural.ts'
 const EN = {
   title: 'Your own application',
   invitation: 'Bring your manifests, a kustomization or a Helm chart. If you have none today, take the template.',
-  dropHere: 'Drop a folder, files or a zip here. They stay in this browser.',
+  dropHere:
+    'Drop a folder, files or a zip here. Nothing is uploaded, but this browser stores the manifests, and an export of your progress contains them. So remove real passwords first.',
   chooseFolder: 'Choose a folder',
   chooseFiles: 'Choose files',
   template: 'Take the template',
@@ -12,7 +13,7 @@ const EN = {
   unreadable: (reason: string) => `The files could not be read: ${reason}`,
   chooseService: 'Choose the Service that must keep answering.',
   noService:
-    'These files have no Service whose `selector` matches the Pods of a Deployment, a StatefulSet or a DaemonSet. Correct them and bring them again, or take the template.',
+    'These files have no Service with a TCP port whose `selector` matches the Pods of a Deployment, a StatefulSet or a DaemonSet. Correct them and bring them again, or take the template.',
   moreProblems: (count: number) => `The files have ${counted(count, 'more error')}.`,
   replaces: 'Choosing a Service replaces the files that you have here.',
   back: 'Back',
@@ -33,7 +34,8 @@ const EN = {
 const ZH_CN: typeof EN = {
   title: '你自己的应用',
   invitation: '请提供你的清单、kustomization 或 Helm Chart。如果手头没有，可以使用模板。',
-  dropHere: '把文件夹、文件或 zip 拖放到这里。它们只会留在这个浏览器中。',
+  dropHere:
+    '把文件夹、文件或 zip 拖放到这里。文件不会上传，但清单会保存在这个浏览器里，导出的学习进度也包含它们，所以请先去掉真实的密码。',
   chooseFolder: '选择文件夹',
   chooseFiles: '选择文件',
   template: '使用模板',
@@ -41,7 +43,7 @@ const ZH_CN: typeof EN = {
   unreadable: (reason) => `无法读取这些文件：${reason}`,
   chooseService: '请选择必须始终有响应的 Service。',
   noService:
-    '这些文件中，没有哪个 Service 的 `selector` 能匹配 Deployment、StatefulSet 或 DaemonSet 的 Pod。请修改后重新提供，或者使用模板。',
+    '这些文件中，没有哪个带 TCP 端口的 Service 的 `selector` 能匹配 Deployment、StatefulSet 或 DaemonSet 的 Pod。请修改后重新提供，或者使用模板。',
   moreProblems: (count) => `这些文件还有 ${count} 个错误。`,
   replaces: '选择 Service 后，这里现有的文件会被替换。',
   back: '返回',

@@ -25,7 +25,7 @@ export function Contest({ turn, setTurn, next, ...attack }: ContestProps): JSX.E
   const trial = useTrial(setting.source)
   const isSearch = turn === 'search'
   const found = isSearch ? trial.counterexample : undefined
-  const search = (): void => void (trial.isRunning || trial.counterexample || trial.start())
+  const search = (): void => void (trial.isRunning || trial.result || trial.start())
   useEffect(() => void (isSearch && search()), [isSearch])
   useEffect(() => {
     if (setting.isDormant || isSearch) return undefined

@@ -14,8 +14,9 @@ interface CureHintProps {
 
 export function CureHint({ setting: { connection, language }, failure }: CureHintProps): JSX.Element {
   const strings = PROMISE_STRINGS[language].cure
-  const { value: cure, isPending } = useAnswer(() => connection.about(failure)('cure'), [failure])
+  const { value: cure, error, isPending } = useAnswer(() => connection.about(failure)('cure'), [failure])
   if (isPending) return <p>{strings.searching}</p>
+  if (error !== undefined) return <p role="alert">{error}</p>
   if (!cure) return <p>{strings.none}</p>
   return (
     <>

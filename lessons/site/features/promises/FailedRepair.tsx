@@ -4,9 +4,10 @@ import { useAnswer } from '../player/connection.ts'
 import type { FailedRun } from '../player/repair-runs.ts'
 import type { ShownPlayback } from '../search/state.ts'
 import { Counterexample } from './Counterexample.tsx'
+import { findingText } from './finding-text.ts'
 import { SEED, type Setting } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
-import { findingText, obstacleOf, type Trial } from './trial.tsx'
+import { obstacleOf, type Trial } from './trial.tsx'
 
 type Failure = ShownPlayback & Partial<Pick<FailedRun, 'source' | 'isInstallation'>>
 
@@ -45,7 +46,7 @@ export function FailedRepair({ setting, trial, failure, isChanged, actions }: Fa
       setting={{ ...setting, source, ...(isInstallation && { labels: undefined, showsConditions: false }) }}
       verdictText={isChanged ? repairFailed : undefined}
       preface={isChanged ? (isInstallation ? failures.neverReady : ofChange) : failures.unchanged}
-      note={obstacle && findingText(obstacle)}
+      note={obstacle && findingText(obstacle, setting.language)}
       {...{ playback, actions }}
     />
   )

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { isRepair, repairedFiles } from '#exercises/promises/task.ts'
+import { isRepair, type PromiseTask, repairedFiles } from '#exercises/promises/task.ts'
 import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
@@ -12,20 +12,25 @@ import { FileListing } from '../player/parts.tsx'
 import { playableFaults } from './budget.ts'
 import { CureHint } from './CureHint.tsx'
 import { FailedRepair, useFailure } from './FailedRepair.tsx'
+import { findingText } from './finding-text.ts'
 import { hintsOfCard } from './hints.tsx'
 import { Kept } from './Kept.tsx'
 import { applicationFiles, filesPane, textPanes } from './panes.tsx'
 import { SEED, type StageProps } from './setting.ts'
 import { PROMISE_STRINGS } from './strings.ts'
-import { findingText, headingOfTrial, obstacleOf, type Trial, useTrial } from './trial.tsx'
+import { headingOfTrial, obstacleOf, type Trial, useTrial } from './trial.tsx'
 import { hasOutdatedFiles } from './work.ts'
 
 const FilesEditor = lazyComponent(async () => (await import('../files/FilesEditor.tsx')).FilesEditor)
 
+/** False for the promise about the learner's own application. */
+const hasAuthor = ({ solution }: PromiseTask): boolean => Object.keys(solution).length > 0
+
 /** The solution comes with the last hint. A learner's own promise has neither, so its one hint is the fix that kubefold finds. */
-function hintsOf({ task: { hints, solution }, setting, lastFailure }: EditingProps): readonly ComponentChildren[] {
+function hintsOf({ task, setting, lastFailure }: EditingProps): readonly ComponentChildren[] {
+  const { hints, solution } = task
   const { language } = setting
-  if (Object.keys(solution).length === 0) return [<CureHint key="cure" setting={setting} failure={lastFailure} />]
+  if (!hasAuthor(task)) return [<CureHint key="cure" setting={setting} failure={lastFailure} />]
   const listings = Object.entries(solution).map(([name, text]) => (
     <FileListing key={name} title={PROMISE_STRINGS[language].solution(name)} text={text} />
   ))
@@ -52,11 +57,13 @@ function Editing(props: EditingProps): JSX.Element {
     onEdit()
     change({ files: text === task.files[path] ? others : { ...others, [path]: text } })
   }
-  const isTooLong = !isRepair(work.files)
+  // Only the repair of an author's promise is handed in, and so has a limit.
+  const isTooLong = hasAuthor(task) && !isRepair(work.files)
   const test = (): void => void (trial.isRunning || isTooLong || onTest())
   const files = applicationFiles(task, source.files)
   const obstacle = hasFailed ? undefined : obstacleOf(trial)
-  const cited = obstacle && obstacle.file in files ? { ...obstacle, message: findingText(obstacle) } : undefined
+  const cited =
+    obstacle && obstacle.file in files ? { ...obstacle, message: findingText(obstacle, language) } : undefined
   const instructions = [
     prose(strings.repairIntro(task.budget)),
     task.also.length > 0 && ` ${strings.requirementsIntro}`,

@@ -4,7 +4,10 @@ import { translateCheck, translateHeadline } from '../../session/chinese/check.t
 import type { ShownFinding } from '../search/state.ts'
 
 /** A sentence for which the terminal has no translation stays English. */
-export function findingText({ headline, fix = '' }: Pick<ShownFinding, 'headline' | 'fix'>, language: Language): string {
+export function findingText(
+  { headline, fix = '' }: Pick<ShownFinding, 'headline' | 'fix'>,
+  language: Language,
+): string {
   if (language === 'en') return `${headline.replace(/[^.?]$/, '$&.')} ${fix}`.trim()
   return translateHeadline(headline).replace(/[^.?。？]$/, '$&。') + translateCheck(fix)
 }

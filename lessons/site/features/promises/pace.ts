@@ -37,7 +37,7 @@ export function paceOf(
   const last = faults.at(-1)
   const earliest = faults.length < max ? earliestAfter(last, budget) : Number.POSITIVE_INFINITY
   const reactions = run.markers.map(({ at }) => Math.max(earliest, at + REACTION))
-  const turns = [...reactions, ...(last ? [] : [period])].filter((time) => time <= period)
+  const turns = [...reactions, ...(last || before ? [] : [period])].filter((time) => time <= period)
   const violation = violationFrameOf(run)
   return {
     axis: axisOf(before ? [run, before] : [run], turns),

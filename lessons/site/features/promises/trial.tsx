@@ -8,6 +8,7 @@ import type { Language } from '../../platform/language.ts'
 import type { Search } from '../search/create-search.ts'
 import { isSearching, type ShownFinding, type ShownPlayback, type ShownResult } from '../search/state.ts'
 import { useSearch } from '../search/use-search.ts'
+import { findingText } from './finding-text.ts'
 import { PROMISE_STRINGS } from './strings.ts'
 
 export interface Trial {
@@ -54,9 +55,6 @@ export function progressOf({ search: { state }, isRunning }: Trial, language: La
 export const obstacleOf = ({ verdict, result }: Trial): ShownFinding | undefined =>
   verdict && verdict !== 'kept' ? result?.findings.find(({ role }) => role === 'obstacle') : undefined
 
-export const findingText = ({ headline, fix = '' }: ShownFinding): string =>
-  `${headline.replace(/[^.?]$/, '$&.')} ${fix}`.trim()
-
 /** What a card says about a search that has nothing to play. */
 export function headingOfTrial(trial: Trial, language: Language): Pick<CardProps, 'verdict' | 'lead'> | undefined {
   const { isRunning, verdict, result } = trial
@@ -69,9 +67,9 @@ export function headingOfTrial(trial: Trial, language: Language): Pick<CardProps
   if (!verdict || verdict === 'kept') return undefined
   const finding = obstacleOf(trial)
   const reason = finding
-    ? `${finding.file}:${finding.line}: ${findingText(finding)}`
+    ? `${finding.file}:${finding.line}: ${findingText(finding, language)}`
     : (state.crash ?? result?.expectations.find((one) => one.verdict !== 'held')?.reason)
-  const details = <small lang="en">{reason}</small>
+  const details = <small lang={finding ? undefined : 'en'}>{reason}</small>
   return {
     verdict: { look: 'waiting', text: strings.noVerdict },
     lead: [result ? strings.undecided : strings.crashed, details],

@@ -50,7 +50,7 @@ export function useAttack(setting: AttackSetting): AttackState {
   // If nothing happens by itself, every moment is like the first.
   const isSteady = run.markers.length === 0 && violationFrameOf(run) === undefined
   const first: Clock =
-    faults.length > 0
+    faults.length > 0 || before
       ? { time: 0, mode: 'playing' }
       : { time: isSteady ? 0 : openingTimeOf(run, budget), mode: 'waiting' }
   const [{ time, mode }, setClock] = useClock(isPending ? undefined : pace, first, isHeld)

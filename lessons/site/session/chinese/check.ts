@@ -2,7 +2,7 @@
 import { FINDINGS } from './check-findings.ts'
 import { REPORT } from './check-report.ts'
 import { STORY } from './check-story.ts'
-import { type Patterns, phrasebook } from './phrasebook.ts'
+import { type Patterns, phrasebook, type Translate } from './phrasebook.ts'
 
 /** A caveat follows the advice in a finding, and has a line of its own in the output of --find-fixes. */
 const CAVEATS: Patterns = {
@@ -318,11 +318,17 @@ const REMEDIES: Patterns = {
     '让容器{}的 livenessProbe 改用 tcpSocket，只连接端口{}',
 }
 
+const ALL_PHRASES: Patterns = { ...PHRASES, ...REPORT.phrases, ...FINDINGS.phrases, ...STORY.phrases }
+const ALL_ITEMS: Patterns = { ...REMEDIES, ...REPORT.items }
+
 const translateLine = phrasebook(
   { ...SENTENCES, ...REPORT.sentences, ...FINDINGS.sentences, ...STORY.sentences },
-  { ...PHRASES, ...REPORT.phrases, ...FINDINGS.phrases, ...STORY.phrases },
-  { ...REMEDIES, ...REPORT.items },
+  ALL_PHRASES,
+  ALL_ITEMS,
 )
+
+/** Translates the message of a finding that has no file, severity or rule around it, as it has in a line of a report. */
+export const translateHeadline: Translate = phrasebook({ '{*}': '{}' }, ALL_PHRASES, ALL_ITEMS)
 
 /** A link that replays a run is longer than any text that a phrasebook reads. */
 const FINAL_LINK = /https?:\/\/\S+#\S+$/
@@ -330,10 +336,4 @@ const FINAL_LINK = /https?:\/\/\S+#\S+$/
 export function translateCheck(text: string): string {
   const link = FINAL_LINK.exec(text)?.[0] ?? ''
   return translateLine(text.slice(0, text.length - link.length)) + link
-}
-
-/** For the headline of a finding without its place. The book knows a headline only as a phrase, so this gives it a place to stand behind. */
-export function translateCheckPhrase(headline: string): string {
-  const place = 'file:1: '
-  return translateCheck(place + headline).replace(place, '')
 }
