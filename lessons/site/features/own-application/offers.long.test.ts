@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { packChart } from '#engine/helm/archive.ts'
+import { textOfUtf8 } from '#engine/std/base64.ts'
+import { bytesIn } from '#engine/std/ustar.ts'
 import { offerFor, readOwnPromise, sourceFor } from './service.ts'
 
 const workload = (name, container, { kind = 'Deployment', spec = {}, namespace } = {}) => ({
@@ -103,7 +105,7 @@ test('a chart keeps its packaged dependency', () => {
   const metadata = { apiVersion: 'v2', name: 'web', version: '1.0.0' }
   const source = sourceOf({
     'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: web, version: 1.0.0}]\n',
-    'chart/charts/web-1.0.0.tgz': packChart({ raw: { 'templates/web.yaml': WEB }, metadata }),
+    'chart/charts/web-1.0.0.tgz': textOfUtf8(bytesIn(packChart({ raw: { 'templates/web.yaml': WEB }, metadata }))),
   })
   expect(readOwnPromise(source, 'en')).toMatchObject({ title: 'web always answers' })
 })
