@@ -2,7 +2,7 @@
  * Keeps a session alive when the simulator has a bug. If applying a fact throws, the guard reports the error with a
  * link that replays it, and keeps the world from before that fact.
  */
-import { DEFAULT_PAGE, replayLink } from '../engine/check/specs/link.ts'
+import { DEFAULT_PAGE, replayLink } from '../engine/check/checks/link.ts'
 import type { Fact } from '../engine/cluster/fact.ts'
 import { SESSION_VERSION, type UserAction } from '../engine/cluster/history.ts'
 import type { World } from '../engine/cluster/world.ts'

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { Ajv } from 'ajv'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { checkJsonSchema } from '../../engine/check/specs/file/editor-schema.ts'
-import { readCheckFile } from '../../engine/check/specs/file/read-check.ts'
+import { checkJsonSchema } from '../../engine/check/checks/file/editor-schema.ts'
+import { readCheckFile } from '../../engine/check/checks/file/read-check.ts'
 
 describe('generated files (update them with `vitest run cli/check/checks --update`)', () => {
   const page = readFileSync(join(import.meta.dirname, '../../docs/check-file.md'), 'utf8')

@@ -1,5 +1,6 @@
 /** The flags of `kubefold check`, and how their values are read. */
 
+import { MAX_RUNS } from '../../engine/check/checks/file/max-runs.ts'
 import { isReleaseName, RELEASE_NAME_RULE } from '../../engine/check/load/helm/release-name.ts'
 import {
   type KubernetesVersion,
@@ -14,7 +15,6 @@ import {
   selectScenarios,
 } from '../../engine/check/model/scenario-result.ts'
 import { GROUPS, LINTS } from '../../engine/check/rules/lints/lints.ts'
-import { MAX_RUNS } from '../../engine/check/specs/file/max-runs.ts'
 import { MAX_NODES } from '../../engine/cluster/max-nodes.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
 import { KUBERNETES_SERIES } from '../../engine/std/kubernetes-version.ts'

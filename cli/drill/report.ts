@@ -3,7 +3,7 @@
  * prompt would run when the transcript is used as a script.
  */
 
-import { DEFAULT_PAGE } from '../../engine/check/specs/link.ts'
+import { DEFAULT_PAGE } from '../../engine/check/checks/link.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import type { GradeResult } from '../../engine/grading/grade.ts'
 import { formatCheckMessage, type Locale } from '../../engine/grading/messages.ts'

@@ -15,8 +15,8 @@ import {
   rankApplications,
   sourcesOf,
   withConvertedPaths,
-} from '../../engine/check/starter-spec/sources.ts'
-import { generateStarter, starterNotes } from '../../engine/check/starter-spec/starter-check.ts'
+} from '../../engine/check/starter-check/sources.ts'
+import { generateStarter, starterNotes } from '../../engine/check/starter-check/starter-check.ts'
 import { unique } from '../../engine/std/lists.ts'
 import { isWithin } from '../../engine/std/paths.ts'
 import { counted } from '../../engine/std/plural.ts'

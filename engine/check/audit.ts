@@ -4,6 +4,9 @@
  */
 import type { World } from '../cluster/world.ts'
 import type { Lookup } from '../etcd/coverage.ts'
+import { auditResultOf, firstLookupsOf, judgeCheck, loadAuditedCheck } from './checks/audit/audit-check.ts'
+import type { Judgement } from './checks/audit/judge.ts'
+import { checksIn, withSecretsOfChecks } from './checks/run-checks.ts'
 import type { AuditSource } from './findings/checks/audit-gap.ts'
 import { invalidYamlRule } from './findings/manifests/invalid-yaml.ts'
 import { isAboutUnreadDocument } from './load/discovery/unread-own-documents.ts'
@@ -16,9 +19,6 @@ import { acceptOptionsOf, checkFlagsOf, type RunOptions, revisionOptionsOf } fro
 import { acceptFindings } from './report/accept/accept.ts'
 import { maskResult } from './report/mask/mask-results.ts'
 import { emptyReport } from './run.ts'
-import { auditResultOf, firstLookupsOf, judgeCheck, loadAuditedCheck } from './specs/audit/audit-check.ts'
-import type { Judgement } from './specs/audit/judge.ts'
-import { checksIn, withSecretsOfChecks } from './specs/run-checks.ts'
 
 /** For each Check, the judgement of each expectation. */
 export type Judgements = readonly (readonly Judgement[])[]

@@ -1,16 +1,16 @@
 /** The top level of `kubefold check --each`. It runs every Check once for each file, with that file's manifests in place of its own. */
 
+import { type EachOptions, type FileCheckResult, runChecksWith, tableText } from './checks/each.ts'
+import { manifestFiles } from './checks/each-files.ts'
+import { type EachTable, withMaskedTable } from './checks/each-masking.ts'
+import { stepFiles } from './checks/inputs/input-source.ts'
+import type { TextFile } from './checks/inputs/inputs.ts'
 import { withKubernetesVersion } from './deploy/versions/with-target.ts'
 import { loadEnvironment } from './load/revision.ts'
 import { withSelfContained } from './model/config.ts'
 import type { FileTree } from './model/file-tree.ts'
 import type { RunOptions } from './options.ts'
 import { EXIT_CODES } from './report/results/exit-code.ts'
-import { type EachOptions, type FileCheckResult, runChecksWith, tableText } from './specs/each.ts'
-import { manifestFiles } from './specs/each-files.ts'
-import { type EachTable, withMaskedTable } from './specs/each-masking.ts'
-import { stepFiles } from './specs/inputs/input-source.ts'
-import type { TextFile } from './specs/inputs/inputs.ts'
 
 export interface EachRequest
   extends Pick<

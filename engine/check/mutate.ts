@@ -1,5 +1,8 @@
 /** The top level of `kubefold check --mutate`. It loads the input, and tests its Checks. */
 
+import type { MutationReport } from './checks/mutants/result.ts'
+import { testChecks } from './checks/mutants/test-checks.ts'
+import { checksIn } from './checks/run-checks.ts'
 import { isAboutUnreadDocument } from './load/discovery/unread-own-documents.ts'
 import { secretsOfInput } from './load/input-secrets.ts'
 import { loadRevision } from './load/revision.ts'
@@ -7,9 +10,6 @@ import { IN_ORDER } from './model/executor.ts'
 import type { FileTree } from './model/file-tree.ts'
 import { placeText } from './model/finding.ts'
 import { checkFlagsOf, type RunOptions, revisionOptionsOf } from './options.ts'
-import type { MutationReport } from './specs/mutants/result.ts'
-import { testChecks } from './specs/mutants/test-checks.ts'
-import { checksIn } from './specs/run-checks.ts'
 
 /** For another Kubernetes version, pass `options` through `resolvedOptions` first. */
 export function mutateSources(files: FileTree, options: RunOptions): MutationReport {

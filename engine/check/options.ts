@@ -2,6 +2,8 @@
 
 import type { Millis } from '../std/time.ts'
 import type { ValuesSearchOptions } from './chart-values/search-charts.ts'
+import { runLinkOf } from './checks/playback/portable-source.ts'
+import type { CheckFlags } from './checks/run-checks.ts'
 import type { ApplicationOptions } from './deploy/cluster/installation.ts'
 import type { RemedySettings } from './fixes/remedies/remedy.ts'
 import type { SourceOptions } from './load/files/discovery-context.ts'
@@ -19,8 +21,6 @@ import { parentOf } from './model/paths.ts'
 import type { ScenarioName } from './model/scenario-result.ts'
 import type { Secrets } from './model/secrets.ts'
 import type { AcceptOptions } from './report/accept/accept-options.ts'
-import { runLinkOf } from './specs/playback/portable-source.ts'
-import type { CheckFlags } from './specs/run-checks.ts'
 
 export interface RunOptions
   extends Omit<SourceOptions, 'choices' | 'existing' | 'createdByPipeline' | 'hiddenSources'> {

@@ -3,10 +3,10 @@ import '../parts/index.ts'
 import { checkFiles } from '../../tests/helpers/check-files.ts'
 import { deployment } from '../../tests/helpers/check-fixtures.ts'
 import { check } from '../library/check.ts'
+import { checkYaml, configMapYaml, HOLDS } from './checks/fixtures.ts'
 import { DEFAULT_CONFIG } from './model/config.ts'
 import { memoryFiles } from './model/file-tree.ts'
 import { checkSources } from './run.ts'
-import { checkYaml, configMapYaml, HOLDS } from './specs/fixtures.ts'
 
 const APP = { 'app.yaml': configMapYaml('a') }
 const NEEDS_SECRET = deployment({ container: 'envFrom: [{secretRef: {name: db}}]' })

@@ -13,6 +13,9 @@ import {
   withTimeReservedFor,
   withValuesSearches,
 } from './chart-values/search-charts.ts'
+import { runChecks, withSecretsOfChecks } from './checks/run-checks.ts'
+import { unusedByChecks } from './checks/unused-by-checks.ts'
+import { validateChecks } from './checks/validate-checks.ts'
 import type { ApplicationOptions } from './deploy/cluster/installation.ts'
 import { selectImages } from './deploy/setup/images-to-fetch.ts'
 import { withKubernetesVersion } from './deploy/versions/with-target.ts'
@@ -56,9 +59,6 @@ import { withGraphs } from './report/graph/graph.ts'
 import { maskingExecutor, maskResult } from './report/mask/mask-results.ts'
 import { withCircumstances } from './report/results/circumstances.ts'
 import { environmentFindingsFinder } from './rules/environment/environment-findings.ts'
-import { runChecks, withSecretsOfChecks } from './specs/run-checks.ts'
-import { unusedByChecks } from './specs/unused-by-checks.ts'
-import { validateChecks } from './specs/validate-checks.ts'
 
 interface LoadedInput {
   readonly revision: Revision

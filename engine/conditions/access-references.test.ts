@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../parts/index.ts'
-import { object, snapshotWith } from '../check/specs/fixtures.ts'
+import { object, snapshotWith } from '../check/checks/fixtures.ts'
 import { accessReferences } from './access-references.ts'
 import { accessOf } from './functions/access.ts'
 

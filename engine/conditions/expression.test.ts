@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../parts/index.ts'
-import { object, pod, readyStatus, snapshotWith, withObjects, worldWith } from '../check/specs/fixtures.ts'
+import { object, pod, readyStatus, snapshotWith, withObjects, worldWith } from '../check/checks/fixtures.ts'
 import { compileCondition } from './expression.ts'
 import { shortTitle } from './functions/objects.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../parts/index.ts'
-import { checkWith } from '../check/specs/fixtures.ts'
+import { checkWith } from '../check/checks/fixtures.ts'
 
 const TRAFFIC = "traffic: [{name: shop, url: 'http://web/', rate: 1/s}]"
 const conditionOf = (always: unknown) =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../parts/index.ts'
-import { object, pod, snapshotWith } from '../check/specs/fixtures.ts'
+import { object, pod, snapshotWith } from '../check/checks/fixtures.ts'
 import { compileCondition } from './expression.ts'
 
 function mismatches(text: string) {

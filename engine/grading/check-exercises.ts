@@ -3,8 +3,8 @@
  * correct ones. The type `Check` here is something else: the grading rule of the exercise.
  */
 
-import { type FileCheckResult, runChecksWith } from '../check/specs/each.ts'
-import type { TextFile } from '../check/specs/inputs/inputs.ts'
+import { type FileCheckResult, runChecksWith } from '../check/checks/each.ts'
+import type { TextFile } from '../check/checks/inputs/inputs.ts'
 import { HOME } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../cluster/world.ts'
 import { boundedCache, getOrCompute } from '../std/cache.ts'

@@ -1,12 +1,12 @@
 /** `check`: what `kubefold check --json` does, as a function. */
 
+import { MAX_RUNS } from '../check/checks/file/max-runs.ts'
+import { DEFAULT_PAGE } from '../check/checks/link.ts'
 import { FAIL_ON_LEVELS } from '../check/model/report.ts'
 import { requestedRules } from '../check/report/results/advice.ts'
 import { exitCodeOf, withVerdict } from '../check/report/results/exit-code.ts'
 import { reportJson } from '../check/report/results/json.ts'
 import { checkSources } from '../check/run.ts'
-import { MAX_RUNS } from '../check/specs/file/max-runs.ts'
-import { DEFAULT_PAGE } from '../check/specs/link.ts'
 import { MAX_NODES } from '../cluster/max-nodes.ts'
 import { stringifyJson } from '../std/int64.ts'
 import { parseStandardJson } from '../std/standard-json.ts'

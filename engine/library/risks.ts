@@ -1,12 +1,12 @@
 /** `findRisks`: what `kubefold risks --json` does, as a function. */
 
+import { DEFAULT_PAGE } from '../check/checks/link.ts'
 import { DEFAULT_TIMEOUT } from '../check/deploy/cluster/deploy.ts'
 import { runJson } from '../check/report/risks/run-json.ts'
 import { parseThreshold, THRESHOLD_SYNTAX, verdictOfRisks } from '../check/report/risks/verdict.ts'
 import { findAllRisks } from '../check/risks/find-risks.ts'
 import { loadRiskChange } from '../check/risks/load-change.ts'
 import { resolvedOptions } from '../check/run.ts'
-import { DEFAULT_PAGE } from '../check/specs/link.ts'
 import { stringifyJson } from '../std/int64.ts'
 import { parseStandardJson } from '../std/standard-json.ts'
 import { BOOLEAN, NAME, requireOptions, type } from './arguments.ts'

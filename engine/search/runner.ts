@@ -3,7 +3,7 @@
  * commands use this runner, and differ only in their observers and in what their steps do.
  *
  * Each front end supplies the plans, the observer and the wording of its report:
- * - A Check (`check/specs/`) runs its steps with the required faults, then with faults at each write and target, then with random
+ * - A Check (`check/checks/`) runs its steps with the required faults, then with faults at each write and target, then with random
  *   ones. It evaluates its expectations after each fact.
  * - `kubefold explore` (`properties/`) runs sample workloads, and checks the built-in properties.
  * - A scenario or an upgrade (`check/rules/scenarios/`, `check/deploy/upgrade/`) performs one operation, and samples availability every 100

@@ -1,9 +1,10 @@
 /** Runs the Check of a promise, as the page does. */
+
+import { sourceOptionsOf } from '../../engine/check/checks/playback/source.ts'
+import { runCheck } from '../../engine/check/checks/run-check.ts'
 import { verdictWithCondition } from '../../engine/check/model/check-result.ts'
 import { type Finding, headline } from '../../engine/check/model/finding.ts'
 import type { CheckSource } from '../../engine/check/model/run-plan.ts'
-import { sourceOptionsOf } from '../../engine/check/specs/playback/source.ts'
-import { runCheck } from '../../engine/check/specs/run-check.ts'
 import { bundledEnvironment } from '../../engine/library/check-controllers.ts'
 import { type PromiseVerdict, promiseVerdictOf } from './task.ts'
 

@@ -19,15 +19,16 @@
  * - Against a blocked drain or release, guard that it finishes.
  * - Against a claim or a ConfigMap that does not exist, add a kubefold.yaml with `cluster: {selfContained: true}`.
  */
+
+import { deploySource } from '../../engine/check/checks/playback/deployed-source.ts'
+import { retargetPlan } from '../../engine/check/checks/playback/play.ts'
+import { stepsOfPlan } from '../../engine/check/checks/playback/record/plan-steps.ts'
+import { sourceOptionsOf } from '../../engine/check/checks/playback/source.ts'
+import { failsUnderFaults } from '../../engine/check/checks/run/failure.ts'
+import { runOnce } from '../../engine/check/checks/run/run.ts'
+import { runCheck } from '../../engine/check/checks/run-check.ts'
+import { triedFaultsOf } from '../../engine/check/checks/search/tried-faults.ts'
 import type { CheckSource } from '../../engine/check/model/run-plan.ts'
-import { deploySource } from '../../engine/check/specs/playback/deployed-source.ts'
-import { retargetPlan } from '../../engine/check/specs/playback/play.ts'
-import { stepsOfPlan } from '../../engine/check/specs/playback/record/plan-steps.ts'
-import { sourceOptionsOf } from '../../engine/check/specs/playback/source.ts'
-import { failsUnderFaults } from '../../engine/check/specs/run/failure.ts'
-import { runOnce } from '../../engine/check/specs/run/run.ts'
-import { runCheck } from '../../engine/check/specs/run-check.ts'
-import { triedFaultsOf } from '../../engine/check/specs/search/tried-faults.ts'
 import { bundledEnvironment } from '../../engine/library/check-controllers.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
 import { judgePromise } from './judge.ts'

@@ -7,11 +7,11 @@
  */
 
 import { z } from 'zod'
+import { type CheckFile, durationOf } from '../../engine/check/checks/file/check-file.ts'
+import { readCheckFile } from '../../engine/check/checks/file/read-check.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { isCheck } from '../../engine/check/model/kinds.ts'
 import { type FieldProblem, validate } from '../../engine/check/schema/problems.ts'
-import { type CheckFile, durationOf } from '../../engine/check/specs/file/check-file.ts'
-import { readCheckFile } from '../../engine/check/specs/file/read-check.ts'
 import { FAULT_DEFINITIONS } from '../../engine/search/faults/definitions.ts'
 import { type JsonObject, jsonListAt } from '../../engine/std/json-value.ts'
 import { seconds } from '../../engine/std/time.ts'

@@ -1,10 +1,10 @@
 /** The plan of each counterexample in the gallery, the cookbook and tests/checks plays as the violation that the search found. */
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { playPlan } from '../../engine/check/specs/playback/play.ts'
-import { runPlanSchema } from '../../engine/check/specs/playback/schema.ts'
-import { sourceOptionsOf } from '../../engine/check/specs/playback/source.ts'
-import { runCheck } from '../../engine/check/specs/run-check.ts'
+import { playPlan } from '../../engine/check/checks/playback/play.ts'
+import { runPlanSchema } from '../../engine/check/checks/playback/schema.ts'
+import { sourceOptionsOf } from '../../engine/check/checks/playback/source.ts'
+import { runCheck } from '../../engine/check/checks/run-check.ts'
 import { bundledEnvironment } from '../../engine/library/check-controllers.ts'
 import '../../engine/parts/index.ts'
 

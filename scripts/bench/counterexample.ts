@@ -1,5 +1,5 @@
 /** The benchmark goal for the time until a Check has its first counterexample. It runs the sources of both versions in this process. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { Goal } from './goal.ts'
@@ -16,7 +16,9 @@ function lessonCheck(): string {
 async function searchIn(clone: string): Promise<() => number> {
   const load = (path: string) => import(pathToFileURL(resolve(clone, 'engine', path)).href)
   await load('parts/index.ts')
-  const { runCheck } = await load('check/specs/run-check.ts')
+  // Released versions call the folder `specs`.
+  const folder = existsSync(resolve(clone, 'engine/check/checks')) ? 'checks' : 'specs'
+  const { runCheck } = await load(`check/${folder}/run-check.ts`)
   const { readManifests } = await load('check/load/files/read-manifests.ts')
   return () => {
     const start = process.threadCpuUsage()

@@ -1,12 +1,12 @@
 /** Estimates the CPU time of an exhaustive search from a seeded random sample of its items, in this process. */
 import { createHash } from 'node:crypto'
 import '../../engine/parts/index.ts'
+import { withoutChecks } from '../../engine/check/checks/inputs/inputs.ts'
+import { runCheck } from '../../engine/check/checks/run-check.ts'
+import type { Scheduling } from '../../engine/check/checks/search/task.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import type { CheckResult } from '../../engine/check/model/check-result.ts'
 import type { Executor } from '../../engine/check/model/executor.ts'
-import { withoutChecks } from '../../engine/check/specs/inputs/inputs.ts'
-import { runCheck } from '../../engine/check/specs/run-check.ts'
-import type { Scheduling } from '../../engine/check/specs/search/task.ts'
 import { sum } from '../../engine/std/lists.ts'
 
 const SAMPLE_SEED = 1

@@ -1,7 +1,7 @@
 /** A Check, the library's `verify` and `kubefold risks` vary the same facts about a program, and each caller treats a condition as documented. */
 import { expect, test } from 'vitest'
-import { checkText } from '../../engine/check/specs/exhaustive-fixtures.ts'
-import { HOOK, NO_FAILURES, PROBE, restartOf, server, USERS } from '../../engine/check/specs/programs/fixtures.ts'
+import { checkText } from '../../engine/check/checks/exhaustive-fixtures.ts'
+import { HOOK, NO_FAILURES, PROBE, restartOf, server, USERS } from '../../engine/check/checks/programs/fixtures.ts'
 import { check, cluster, findRisks, verify } from '../../engine/index.ts'
 import { promiseVerdictOf } from '../../exercises/promises/task.ts'
 

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { replayLink } from '../../engine/check/specs/link.ts'
+import { replayLink } from '../../engine/check/checks/link.ts'
 import { runInUrl } from '../../lessons/site/features/player/link.ts'
 import links from '../compatibility/testdata/run-links-1.json' with { type: 'json' }
 import { SCREENSHOT_DIR, type Site, seriousViolations, startSite } from './site.ts'

@@ -1,6 +1,6 @@
 /** The page fetches nothing without asking, runs no injected script, and stays usable after a runaway command. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { replayLink } from '../../engine/check/specs/link.ts'
+import { replayLink } from '../../engine/check/checks/link.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { chooseInMenu, runCommand, type Site, startCommand, startSite, waitForOutput, waitForPrompt } from './site.ts'
 import '../../engine/parts/index.ts'

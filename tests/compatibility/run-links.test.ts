@@ -1,7 +1,7 @@
 /** Links to the player keep opening, and a damaged one is refused. */
 import { expect, test } from 'vitest'
-import { replayLink } from '../../engine/check/specs/link.ts'
-import { playPlan } from '../../engine/check/specs/playback/play.ts'
+import { replayLink } from '../../engine/check/checks/link.ts'
+import { playPlan } from '../../engine/check/checks/playback/play.ts'
 import { runInUrl } from '../../lessons/site/features/player/link.ts'
 import links from './testdata/run-links-1.json' with { type: 'json' }
 import '../../engine/parts/index.ts'

@@ -38,7 +38,7 @@ const LAYERS = [
   'index.ts',
 ]
 
-/** The same order for the folders of `engine/check`. Specs use the remedies of `fixes/`, and its search runs specs. */
+/** The same order for the folders of `engine/check`. Checks use the remedies of `fixes/`, and its search runs Checks. */
 const CHECKER_LAYERS = [
   'model',
   'queries',
@@ -54,9 +54,9 @@ const CHECKER_LAYERS = [
   'plain-check',
   'config',
   'mutations',
-  'specs',
+  'checks',
   'app-model',
-  'starter-spec',
+  'starter-check',
   'changes',
   'chart-values',
   'options.ts',

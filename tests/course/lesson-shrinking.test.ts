@@ -1,7 +1,7 @@
 /** The lesson on property-based testing describes what the reader sees in the search, which its transcript does not show. */
 import { expect, test } from 'vitest'
-import { sourceOptionsOf } from '../../engine/check/specs/playback/source.ts'
-import { runCheck } from '../../engine/check/specs/run-check.ts'
+import { sourceOptionsOf } from '../../engine/check/checks/playback/source.ts'
+import { runCheck } from '../../engine/check/checks/run-check.ts'
 import { read } from './lesson-proofs.ts'
 
 const LESSON = '12-beyond/property-based-testing'

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { check } from '../../cli/check.ts'
 import { merge } from '../../cli/merge.ts'
-import { checkText, workload } from '../../engine/check/specs/exhaustive-fixtures.ts'
+import { checkText, workload } from '../../engine/check/checks/exhaustive-fixtures.ts'
 import { runCommand } from '../helpers/run-command.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-exhaustive-'))

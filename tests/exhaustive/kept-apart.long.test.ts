@@ -1,6 +1,6 @@
 /** Checks that only a few cases break, each of which looks like a harmless one to some reduction. */
 import { describe, expect, test } from 'vitest'
-import { imageOf, workload } from '../../engine/check/specs/exhaustive-fixtures.ts'
+import { imageOf, workload } from '../../engine/check/checks/exhaustive-fixtures.ts'
 import { HOLDS, ready, search } from './search-helpers.ts'
 
 const PROBED = { readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 } }

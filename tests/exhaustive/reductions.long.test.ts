@@ -1,8 +1,8 @@
 /** Each reduction of the exhaustive search saves runs, and keeps apart what only looks the same. */
 import { describe, expect, test } from 'vitest'
+import { imageOf, runCheckOf, traceOfCheck, workload } from '../../engine/check/checks/exhaustive-fixtures.ts'
+import { faultGroupsOf, withGroups } from '../../engine/check/checks/search/exhaustive/close-starts.ts'
 import { faultCoverageLines } from '../../engine/check/findings/checks/fault-coverage-text.ts'
-import { imageOf, runCheckOf, traceOfCheck, workload } from '../../engine/check/specs/exhaustive-fixtures.ts'
-import { faultGroupsOf, withGroups } from '../../engine/check/specs/search/exhaustive/close-starts.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
 import { HOLDS, ready, search, stepsOf } from './search-helpers.ts'
 

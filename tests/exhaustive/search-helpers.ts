@@ -1,7 +1,7 @@
 /** Runs the exhaustive search of a Check with one expectation. */
 import { parse } from 'yaml'
 import '../../engine/parts/index.ts'
-import { runCheckOf } from '../../engine/check/specs/exhaustive-fixtures.ts'
+import { runCheckOf } from '../../engine/check/checks/exhaustive-fixtures.ts'
 
 export const HOLDS = { always: 'true' }
 

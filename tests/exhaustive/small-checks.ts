@@ -1,6 +1,6 @@
 /** Generates small Checks. A ladder lists one expectation from strict to lax, so that one rung is only just broken. */
 import fc from 'fast-check'
-import { imageOf, workload } from '../../engine/check/specs/exhaustive-fixtures.ts'
+import { imageOf, workload } from '../../engine/check/checks/exhaustive-fixtures.ts'
 
 const PROBE_PERIOD = 2
 

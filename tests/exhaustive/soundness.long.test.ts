@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
-import { checkText, runCheckOf } from '../../engine/check/specs/exhaustive-fixtures.ts'
+import { checkText, runCheckOf } from '../../engine/check/checks/exhaustive-fixtures.ts'
 import { draw } from '../../engine/std/draw.ts'
 import { checkOf, JITTER, smallChecks } from './small-checks.ts'
 

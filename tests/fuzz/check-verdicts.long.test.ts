@@ -1,8 +1,8 @@
 /** A Check whose input has one workload that a fault breaks never holds, however its runs are limited. */
 import fc from 'fast-check'
 import { expect } from 'vitest'
+import { runChecks } from '../../engine/check/checks/run-checks.ts'
 import { memoryFiles } from '../../engine/check/model/file-tree.ts'
-import { runChecks } from '../../engine/check/specs/run-checks.ts'
 import '../../engine/parts/index.ts'
 import { fuzz } from './fuzz.ts'
 

@@ -1,9 +1,9 @@
 /** Each recipe of the cookbook holds, its wrong twin is broken for the stated reason, and the page shows both as they are. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { runCheck } from '../../engine/check/checks/run-check.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { findingText } from '../../engine/check/model/finding.ts'
-import { runCheck } from '../../engine/check/specs/run-check.ts'
 import '../../engine/parts/index.ts'
 import { edited } from './steps.ts'
 

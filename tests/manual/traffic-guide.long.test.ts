@@ -1,7 +1,7 @@
 /** Combines three recipes of docs/traffic.md: a spike, a deadlock of the database, and a probe that depends on it. */
 import { expect, test } from 'vitest'
-import { runChecksWith } from '../../engine/check/specs/each.ts'
-import { SHOP_INGRESS, serverYaml } from '../../engine/check/specs/traffic/fixtures.ts'
+import { runChecksWith } from '../../engine/check/checks/each.ts'
+import { SHOP_INGRESS, serverYaml } from '../../engine/check/checks/traffic/fixtures.ts'
 import '../../engine/parts/index.ts'
 
 const CHECK = `apiVersion: kubefold/v1

@@ -1,10 +1,11 @@
 /** Implements `kubefold check --mutate`, which tests the Checks themselves. */
+
+import { mutationOutcomeOf } from '../../../engine/check/checks/mutants/outcome.ts'
+import type { MutationReport } from '../../../engine/check/checks/mutants/result.ts'
+import { mutationText } from '../../../engine/check/checks/mutants/text.ts'
 import { mutateSources } from '../../../engine/check/mutate.ts'
 import type { RunOptions } from '../../../engine/check/options.ts'
 import { resolvedOptions } from '../../../engine/check/run.ts'
-import { mutationOutcomeOf } from '../../../engine/check/specs/mutants/outcome.ts'
-import type { MutationReport } from '../../../engine/check/specs/mutants/result.ts'
-import { mutationText } from '../../../engine/check/specs/mutants/text.ts'
 import { EXIT, type ParsedArgs, UsageError } from '../../command.ts'
 import { NETWORK_FLAGS } from '../../fetch/flags.ts'
 import { type PoolOptions, withPool } from '../../parallel/pool.ts'

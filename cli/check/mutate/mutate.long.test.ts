@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { checkYaml } from '../../../engine/check/specs/fixtures.ts'
+import { checkYaml } from '../../../engine/check/checks/fixtures.ts'
 import { runCommand } from '../../../tests/helpers/run-command.ts'
 import { check } from '../../check.ts'
 

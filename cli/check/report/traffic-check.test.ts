@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { alwaysYaml, runTrafficCheck, shopTraffic } from '../../../engine/check/checks/traffic/fixtures.ts'
 import type { Report } from '../../../engine/check/model/report.ts'
 import { coverageOf } from '../../../engine/check/report/results/coverage.ts'
 import { checkRestsOn } from '../../../engine/check/report/results/rests-on.ts'
 import { leftOutLines } from '../../../engine/check/report/wording/coverage-wording.ts'
 import { restsOnLines } from '../../../engine/check/report/wording/wording.ts'
-import { alwaysYaml, runTrafficCheck, shopTraffic } from '../../../engine/check/specs/traffic/fixtures.ts'
 import { html } from './html/page.ts'
 import '../../../engine/parts/index.ts'
 

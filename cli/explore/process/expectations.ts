@@ -10,12 +10,16 @@
  * step, even if the fault was in an earlier one.
  */
 
-import { explainCondition } from '../../../engine/check/specs/explain/explain.ts'
-import type { ViolationExplanation } from '../../../engine/check/specs/explain/explanation.ts'
-import { conditionsOf, type Expectation, START_POINTS } from '../../../engine/check/specs/file/check-file.ts'
-import { changedObject } from '../../../engine/check/specs/run/convergence.ts'
-import { type ExpectationMonitor, monitorOf, observeExpectation } from '../../../engine/check/specs/run/expectations.ts'
-import { satisfiesExpectation } from '../../../engine/check/specs/run/satisfaction.ts'
+import { explainCondition } from '../../../engine/check/checks/explain/explain.ts'
+import type { ViolationExplanation } from '../../../engine/check/checks/explain/explanation.ts'
+import { conditionsOf, type Expectation, START_POINTS } from '../../../engine/check/checks/file/check-file.ts'
+import { changedObject } from '../../../engine/check/checks/run/convergence.ts'
+import {
+  type ExpectationMonitor,
+  monitorOf,
+  observeExpectation,
+} from '../../../engine/check/checks/run/expectations.ts'
+import { satisfiesExpectation } from '../../../engine/check/checks/run/satisfaction.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { type Snapshot, shortTitle } from '../../../engine/conditions/functions/objects.ts'
 import type { NameReference } from '../../../engine/conditions/name-reference.ts'

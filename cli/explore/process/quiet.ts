@@ -10,7 +10,7 @@
  * one that was killed, and it retries a failed handler only after 60 seconds.
  */
 import { setImmediate, setTimeout } from 'node:timers/promises'
-import { changedObject } from '../../../engine/check/specs/run/convergence.ts'
+import { changedObject } from '../../../engine/check/checks/run/convergence.ts'
 import { runUntil } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { objectChangesSince, type Store } from '../../../engine/etcd/store.ts'

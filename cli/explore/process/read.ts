@@ -1,15 +1,15 @@
 /** Reads and validates an Exploration. Nothing here starts its command. */
 
 import { basename, dirname, resolve } from 'node:path'
+import { readExpectations, START_POINT_NAMES } from '../../../engine/check/checks/file/read-expectations.ts'
+import { readCommand } from '../../../engine/check/checks/file/read-steps.ts'
+import { validateStepReferences } from '../../../engine/check/checks/file/step-references.ts'
 import { resolveSource } from '../../../engine/check/config/read.ts'
 import { readManifests } from '../../../engine/check/load/files/read-manifests.ts'
 import { decodeText } from '../../../engine/check/load/files/text.ts'
 import type { SourceConfig } from '../../../engine/check/model/config.ts'
 import { OWN_API_VERSION } from '../../../engine/check/model/own-documents.ts'
 import { type FieldProblem, validate } from '../../../engine/check/schema/problems.ts'
-import { readExpectations, START_POINT_NAMES } from '../../../engine/check/specs/file/read-expectations.ts'
-import { readCommand } from '../../../engine/check/specs/file/read-steps.ts'
-import { validateStepReferences } from '../../../engine/check/specs/file/step-references.ts'
 import { UsageError } from '../../command.ts'
 import { diskFiles } from '../../disk/files.ts'
 import { unknownVariables } from './environment.ts'

@@ -6,7 +6,7 @@
  * or drops watch events ends as soon as the cluster and the process are idle.
  */
 
-import { START_POINTS } from '../../../engine/check/specs/file/check-file.ts'
+import { START_POINTS } from '../../../engine/check/checks/file/check-file.ts'
 import { run as runWorld } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { faultFreeProblems, stuckDeletions } from '../../../engine/library/explore/health.ts'

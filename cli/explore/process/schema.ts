@@ -1,13 +1,13 @@
 /** The schema of an Exploration, from which the JSON Schema and the tables of docs/exploration-file.md are generated. */
 
 import * as z from 'zod'
+import { expectation, field } from '../../../engine/check/checks/file/schema.ts'
 import { imageRule } from '../../../engine/check/config/images-schema.ts'
 import { nodePools } from '../../../engine/check/config/nodes-schema.ts'
 import { filePath, unnamedSource } from '../../../engine/check/config/sources-schema.ts'
 import { OWN_API_VERSION } from '../../../engine/check/model/own-documents.ts'
 import { reject } from '../../../engine/check/schema/problems.ts'
 import { duration, looseString } from '../../../engine/check/schema/scalars.ts'
-import { expectation, field } from '../../../engine/check/specs/file/schema.ts'
 import { ADD_ON_NAMES } from '../../../engine/cluster/presets/add-ons.ts'
 import { CLIENT_FAULT_KINDS } from '../../../engine/search/faults/client-faults.ts'
 import { OPTIONAL_PLUGINS } from '../../serve/admission-plugins.ts'

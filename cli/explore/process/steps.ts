@@ -7,11 +7,11 @@
  * command such as `kubectl wait` can wait for up to `STEP_TIMEOUT` of simulated time, which passes at `WAITING_SPEED`.
  */
 import { setTimeout } from 'node:timers/promises'
+import { findFiles } from '../../../engine/check/checks/inputs/step-files.ts'
 import { describeCheckInput } from '../../../engine/check/findings/checks/invalid-check-input.ts'
 import { loadApplications } from '../../../engine/check/load/discovery/discover.ts'
 import { mergeLoaded } from '../../../engine/check/model/application.ts'
 import type { FileTree } from '../../../engine/check/model/file-tree.ts'
-import { findFiles } from '../../../engine/check/specs/inputs/step-files.ts'
 import { HOST_TERMINAL } from '../../../engine/cluster/host-webhooks.ts'
 import { nextStop } from '../../../engine/cluster/terminal/next-stop.ts'
 import { isAtPrompt, newTerminal } from '../../../engine/cluster/terminal/terminal.ts'

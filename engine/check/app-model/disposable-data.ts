@@ -1,8 +1,8 @@
 /** Recognises a server whose data may be lost: a product that often serves as a cache, and one whose settings turn persistence off. */
 import type { ConfigMap } from '../../api/types.generated.ts'
 import type { RecognizedProduct } from '../../images/products/recognize.ts'
+import type { Member } from '../checks/programs/calls/members.ts'
 import type { ManifestIndex } from '../model/inventory.ts'
-import type { Member } from '../specs/programs/calls/members.ts'
 
 /** These products often hold only what can be rebuilt or may be lost. */
 export const isOftenDisposable = (product: RecognizedProduct | undefined): boolean =>

@@ -9,12 +9,6 @@ import { publishedEntryOf } from '../../cluster/traffic/graph/entries.ts'
 import { distinctBy, unique } from '../../std/lists.ts'
 import { seconds } from '../../std/time.ts'
 import type { TrafficSource } from '../../traffic/settings.ts'
-import { serviceBackends } from '../deploy/calls/resolve.ts'
-import { describeUnmodelledSettings } from '../findings/checks/unmodelled-setting.ts'
-import type { EntryPoint } from '../model/application-model.ts'
-import type { Place } from '../model/finding.ts'
-import { kindOf, nameOf, namespaceOf, titleOf } from '../model/identity.ts'
-import { isBatchWorkload, type Workload } from '../model/workload.ts'
 import {
   ANY_HOST,
   hostOf,
@@ -23,17 +17,23 @@ import {
   schemeOf,
   servedPortsOf,
   urlOf,
-} from '../specs/programs/calls/addresses.ts'
-import type { Member } from '../specs/programs/calls/members.ts'
-import { type Application, membersAt } from '../specs/programs/calls/named-calls.ts'
-import { requestPathOf } from '../specs/programs/calls/request-paths.ts'
+} from '../checks/programs/calls/addresses.ts'
+import type { Member } from '../checks/programs/calls/members.ts'
+import { type Application, membersAt } from '../checks/programs/calls/named-calls.ts'
+import { requestPathOf } from '../checks/programs/calls/request-paths.ts'
 import {
   answersUsers,
   failureOf,
   serversOf,
   unmodelledSettingsOf,
   workloadAt,
-} from '../specs/programs/calls/route-tests.ts'
+} from '../checks/programs/calls/route-tests.ts'
+import { serviceBackends } from '../deploy/calls/resolve.ts'
+import { describeUnmodelledSettings } from '../findings/checks/unmodelled-setting.ts'
+import type { EntryPoint } from '../model/application-model.ts'
+import type { Place } from '../model/finding.ts'
+import { kindOf, nameOf, namespaceOf, titleOf } from '../model/identity.ts'
+import { isBatchWorkload, type Workload } from '../model/workload.ts'
 import { blockedProxyNote, unservedNote } from './unserved.ts'
 
 /** Its `world` has the model's rules. */

@@ -2,10 +2,10 @@
 import { unique } from '../../std/lists.ts'
 import { joinWords } from '../../std/sentences.ts'
 import type { TrafficSource } from '../../traffic/settings.ts'
+import type { Member } from '../checks/programs/calls/members.ts'
+import type { Application, NamedCall } from '../checks/programs/calls/named-calls.ts'
+import { unmodelledSettingsOf } from '../checks/programs/calls/route-tests.ts'
 import { describeUnmodelledSettings } from '../findings/checks/unmodelled-setting.ts'
-import type { Member } from '../specs/programs/calls/members.ts'
-import type { Application, NamedCall } from '../specs/programs/calls/named-calls.ts'
-import { unmodelledSettingsOf } from '../specs/programs/calls/route-tests.ts'
 
 interface LeftOutCalls {
   readonly failing: readonly NamedCall[]

@@ -12,8 +12,8 @@ import { capitalize } from '../../std/sentences.ts'
 import type { Millis } from '../../std/time.ts'
 import type { TrafficSource } from '../../traffic/settings.ts'
 import { summarize } from '../../traffic/statistics.ts'
+import { failureOf } from '../checks/programs/calls/route-tests.ts'
 import { causeClause } from '../findings/checks/failure-spread.ts'
-import { failureOf } from '../specs/programs/calls/route-tests.ts'
 
 /** Like the source, it sends from each node. A node does not ask the cluster DNS, so it gets the cluster IP. */
 function requestFailureText(world: World, { url, from }: TrafficSource): string | undefined {

@@ -6,6 +6,7 @@
  */
 
 import { jsonEquals } from '../../std/json-value.ts'
+import { type CheckFlags, checksIn, type FoundCheck, readInputs, runFoundChecks } from '../checks/run-checks.ts'
 import type { Revision } from '../load/revision.ts'
 import type { Skipped } from '../model/application.ts'
 import type { CheckResult } from '../model/check-result.ts'
@@ -15,7 +16,6 @@ import { nameOf } from '../model/identity.ts'
 import { isCheck } from '../model/kinds.ts'
 import { withReadListener } from '../queries/reads.ts'
 import { haveSameBytes } from '../queries/same-data.ts'
-import { type CheckFlags, checksIn, type FoundCheck, readInputs, runFoundChecks } from '../specs/run-checks.ts'
 import { settingsOf } from './select/dependencies.ts'
 
 export interface CheckRevision extends Pick<Revision, 'files' | 'sources' | 'environment'> {

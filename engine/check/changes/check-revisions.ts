@@ -4,6 +4,10 @@
  * `reach/` decides which entry points, charts and kustomizations must be rendered, and `select/` pairs the applications of the two
  * revisions. A pair whose objects and environment are the same is not simulated.
  */
+
+import type { CheckFlags } from '../checks/run-checks.ts'
+import { unusedByChecks } from '../checks/unused-by-checks.ts'
+import { type ValidatedCheck, validateChecks } from '../checks/validate-checks.ts'
 import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import { inBase } from '../load/base/in-base.ts'
 import { fileText } from '../load/files/text.ts'
@@ -14,9 +18,6 @@ import type { Finding } from '../model/finding.ts'
 import type { Report } from '../model/report.ts'
 import { assumptionError } from '../plain-check/applications.ts'
 import type { BaseFindings } from '../report/accept/known-findings.ts'
-import type { CheckFlags } from '../specs/run-checks.ts'
-import { unusedByChecks } from '../specs/unused-by-checks.ts'
-import { type ValidatedCheck, validateChecks } from '../specs/validate-checks.ts'
 import { checkChangedApplications } from './changed-applications.ts'
 import { type ChangedChecks, runChangedChecks } from './changed-checks.ts'
 import type { Revisions } from './load-base.ts'

@@ -1,4 +1,4 @@
-/** The cause of a broken run. `specs/causes/` finds it, and the reports, the player and the search for fixes all read it. */
+/** The cause of a broken run. `checks/causes/` finds it, and the reports, the player and the search for fixes all read it. */
 
 import type { FieldPath } from '../../api/pod-template.ts'
 import type { Cause } from '../../diagnosis/model/cause.ts'

@@ -1,5 +1,6 @@
 /** Loads the input of `kubefold risks`, and lists the searches that it needs. Every thread and shard gets the same list. */
 
+import { withoutChecks } from '../checks/inputs/inputs.ts'
 import { nonProductionAmong } from '../fixes/remedies/non-production.ts'
 import { requireInput } from '../load/discovery/require-input.ts'
 import { builtImageFinder } from '../load/files/built-images.ts'
@@ -10,7 +11,6 @@ import type { FileTree } from '../model/file-tree.ts'
 import type { Finding } from '../model/finding.ts'
 import type { Secrets } from '../model/secrets.ts'
 import { editablePathsOf, type RunOptions, revisionOptionsOf } from '../options.ts'
-import { withoutChecks } from '../specs/inputs/inputs.ts'
 import { type ApplicationGroup, applicationLabel, groupApplications, manifestsOfAll, namedGroup } from './choose.ts'
 import type { Examination } from './examine.ts'
 import { oldWorkloadsOf } from './gate/counterparts.ts'

@@ -6,19 +6,19 @@
 
 import { interleave } from '../../std/lists.ts'
 import { serverLoads } from '../../traffic/statistics.ts'
+import {
+  type GeneratedCheckOptions,
+  type PrepareCheck,
+  type PreparedCheck,
+  preparerFor,
+} from '../checks/generated-checks.ts'
+import { runOnce } from '../checks/run/run.ts'
 import type { DeployedCluster } from '../deploy/cluster/deploy.ts'
 import type { RemedySettings } from '../fixes/remedies/remedy.ts'
 import type { ApplicationModel } from '../model/application-model.ts'
 import type { Finding } from '../model/finding.ts'
 import { indexManifests } from '../model/inventory.ts'
 import type { NotApplicable } from '../model/risk-operations.ts'
-import {
-  type GeneratedCheckOptions,
-  type PrepareCheck,
-  type PreparedCheck,
-  preparerFor,
-} from '../specs/generated-checks.ts'
-import { runOnce } from '../specs/run/run.ts'
 import type { Experiment, ExperimentFamily, Subject } from './experiment/experiment.ts'
 import { completeExperiment } from './experiment/general/complete.ts'
 import { OPERATION_FAMILIES } from './operations/experiments.ts'

@@ -1,7 +1,7 @@
 /**
  * Finds the risks of one application: it infers the model, performs the experiments, ranks their causes, and tries the fixes.
  *
- * It has no runner of its own, because each experiment is a generated Check (`../specs/generated-checks.ts`). The stages are:
+ * It has no runner of its own, because each experiment is a generated Check (`../checks/generated-checks.ts`). The stages are:
  * - `../app-model/` infers the entry points, calls, stores and quorums, and states them as image rules and traffic. A `TraceSummary` from
  *   `cli/risks/traces/` corrects that model.
  * - `parts.ts` splits a large application into independent parts.
@@ -15,12 +15,12 @@
  */
 import { sum } from '../../std/lists.ts'
 import { EMPTY_MODEL, inferModel, type ModelRequest } from '../app-model/infer-model.ts'
+import { checkPreparer } from '../checks/generated-checks.ts'
 import type { ApplicationModel } from '../model/application-model.ts'
 import { IN_ORDER, inTime } from '../model/executor.ts'
 import type { RemedyName } from '../model/fix-result.ts'
 import type { Risk, RiskReport } from '../model/risk-report.ts'
 import { maskResult } from '../report/mask/mask-results.ts'
-import { checkPreparer } from '../specs/generated-checks.ts'
 import { outOfTimeFinding, oversizeFinding } from './limits.ts'
 import { type Plan, type PlanOptions, planExperiments } from './plan.ts'
 import { type Blamed, groupsOf } from './rank/groups.ts'

@@ -5,8 +5,8 @@ import { builtImageFinder } from '../load/files/built-images.ts'
 import { loadEnvironment } from '../load/revision.ts'
 import type { FileTree } from '../model/file-tree.ts'
 import { baseName } from '../model/paths.ts'
-import { checkNameFrom, rankApplications, sourcesOf } from '../starter-spec/sources.ts'
-import { generateStarter, starterNotes } from '../starter-spec/starter-check.ts'
+import { checkNameFrom, rankApplications, sourcesOf } from '../starter-check/sources.ts'
+import { generateStarter, starterNotes } from '../starter-check/starter-check.ts'
 import { configOf } from './run-options.ts'
 
 export function printFirstCheck(files: FileTree, path: string): CommandResult {

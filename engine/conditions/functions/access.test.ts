@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { worldWith } from '../../check/specs/fixtures.ts'
+import { worldWith } from '../../check/checks/fixtures.ts'
 import { accessOf, attributesOf } from './access.ts'
 
 const WEB = { kind: 'ServiceAccount', namespace: 'shop', name: 'web' }

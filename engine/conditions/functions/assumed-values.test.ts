@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { checkWith, object, snapshotWith } from '../../check/specs/fixtures.ts'
+import { checkWith, object, snapshotWith } from '../../check/checks/fixtures.ts'
 
 const conditionOf = (always: unknown) => checkWith(`expect: [${JSON.stringify({ always })}]`).expect[0].condition
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { isAnswered, newContext } from '../questions.ts'
 import '../../parts/index.ts'
-import { object, pod, readyStatus, snapshotWith, worldWith } from '../../check/specs/fixtures.ts'
+import { object, pod, readyStatus, snapshotWith, worldWith } from '../../check/checks/fixtures.ts'
 import { compileCondition } from '../expression.ts'
 import { createCelEnvironment, kindNamed } from './library.ts'
 

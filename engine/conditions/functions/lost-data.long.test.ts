@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { alwaysYaml, runTrafficCheck, serverYaml } from '../../check/specs/traffic/fixtures.ts'
+import { alwaysYaml, runTrafficCheck, serverYaml } from '../../check/checks/traffic/fixtures.ts'
 
 const CLAIM = `---
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: d}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`

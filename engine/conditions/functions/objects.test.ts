@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { object, readyStatus, worldWith } from '../../check/specs/fixtures.ts'
+import { object, readyStatus, worldWith } from '../../check/checks/fixtures.ts'
 import { objectReadiness, pendingRollout, readinessAt, shortTitle, workloadsNamed } from './objects.ts'
 
 const DONE = { observedGeneration: 2, replicas: 3, updatedReplicas: 3, availableReplicas: 3 }

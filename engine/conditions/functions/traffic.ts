@@ -4,7 +4,7 @@
  *
  * Errors and latency also have no value if the window has no requests. Without a value, a measurement neither satisfies
  * nor violates an expectation, so a `within` that is shorter than the window is inconclusive. Such conditions are
- * evaluated at least once in each `MAX_MEASUREMENT_INTERVAL` (check/specs/run/measured-period.ts).
+ * evaluated at least once in each `MAX_MEASUREMENT_INTERVAL` (check/checks/run/measured-period.ts).
  */
 import type { FunctionTable } from '../../lang/cel/functions.ts'
 import { durationValue, errorValue, type Value } from '../../lang/cel/values.ts'

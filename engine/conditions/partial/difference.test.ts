@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { explainCondition } from '../../check/specs/explain/explain.ts'
+import { explainCondition } from '../../check/checks/explain/explain.ts'
 import '../../parts/index.ts'
-import { checkWith, object, pod, snapshotWith } from '../../check/specs/fixtures.ts'
+import { checkWith, object, pod, snapshotWith } from '../../check/checks/fixtures.ts'
 
 const conditionOf = (text: string) => checkWith(`expect: [{always: ${text}}]`).expect[0].condition
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { explainCondition } from '../../check/specs/explain/explain.ts'
+import { explainCondition } from '../../check/checks/explain/explain.ts'
 import '../../parts/index.ts'
-import { runCheckOf, workload } from '../../check/specs/exhaustive-fixtures.ts'
-import { checkWith, object, pod, snapshotWith } from '../../check/specs/fixtures.ts'
-import { stepsText } from '../../check/specs/verdicts/counterexample.ts'
+import { runCheckOf, workload } from '../../check/checks/exhaustive-fixtures.ts'
+import { checkWith, object, pod, snapshotWith } from '../../check/checks/fixtures.ts'
+import { stepsText } from '../../check/checks/verdicts/counterexample.ts'
 
 const conditionOf = (text) => checkWith(`expect: [{always: ${text}}]`).expect[0].condition
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { checkWith, object, pod, snapshotWith } from '../../check/specs/fixtures.ts'
+import { checkWith, object, pod, snapshotWith } from '../../check/checks/fixtures.ts'
 import { compileCondition } from '../expression.ts'
 import { describeConditionMistake } from '../problems/invalid-condition.ts'
 import { describeMismatch } from '../problems/name-mismatch.ts'

@@ -1,17 +1,17 @@
 /** Tries the expectations of `verify` with other programs than the plain stand-ins, as a Check does. */
 
+import type { CheckFile, Expectation } from '../../check/checks/file/check-file.ts'
+import { searchPrograms } from '../../check/checks/programs/dependences.ts'
+import { withProgramFacts } from '../../check/checks/programs/start-with.ts'
+import { programsIn } from '../../check/checks/programs/unknown-facts.ts'
+import { chanceBehindVerdict } from '../../check/checks/verdicts/lucky-requests.ts'
+import type { Verdicts } from '../../check/checks/verdicts/verdicts.ts'
 import { chanceClause } from '../../check/findings/checks/chance-wording.ts'
 import { conditionsText } from '../../check/findings/checks/program-wording.ts'
 import { undecidedClause } from '../../check/findings/checks/undecided-wording.ts'
 import { onlyIfText } from '../../check/model/check-result.ts'
 import { indexManifests } from '../../check/model/inventory.ts'
 import type { ProgramCondition } from '../../check/model/ordinary-program.ts'
-import type { CheckFile, Expectation } from '../../check/specs/file/check-file.ts'
-import { searchPrograms } from '../../check/specs/programs/dependences.ts'
-import { withProgramFacts } from '../../check/specs/programs/start-with.ts'
-import { programsIn } from '../../check/specs/programs/unknown-facts.ts'
-import { chanceBehindVerdict } from '../../check/specs/verdicts/lucky-requests.ts'
-import type { Verdicts } from '../../check/specs/verdicts/verdicts.ts'
 import type { World } from '../../cluster/world.ts'
 import type { RunningApplication } from './application.ts'
 

@@ -1,13 +1,13 @@
 /** Turns the options of `verify` into a Check. The plan keeps the library's defaults, units and numbered targets. */
 
+import type { CheckFile, Step } from '../../check/checks/file/check-file.ts'
+import { readCheckFile } from '../../check/checks/file/read-check.ts'
+import type { GeneratedStep } from '../../check/checks/run/check-run.ts'
+import { judgesInstallation } from '../../check/checks/run/installation.ts'
 import { trafficSource } from '../../check/config/traffic-schema.ts'
 import { invalidCheckRule } from '../../check/findings/checks/invalid-check.ts'
 import type { FindingText } from '../../check/findings/rule.ts'
 import { OWN_API_VERSION } from '../../check/model/own-documents.ts'
-import type { CheckFile, Step } from '../../check/specs/file/check-file.ts'
-import { readCheckFile } from '../../check/specs/file/read-check.ts'
-import type { GeneratedStep } from '../../check/specs/run/check-run.ts'
-import { judgesInstallation } from '../../check/specs/run/installation.ts'
 import type { World } from '../../cluster/world.ts'
 import { hasDuration, totalDurationOf } from '../../search/faults/catalogue.ts'
 import type { JsonObject } from '../../std/json-value.ts'

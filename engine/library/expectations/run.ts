@@ -1,5 +1,21 @@
 /** Runs the Check that `verify` has made, with the search and the verdicts of every other Check. */
 
+import {
+  allExpectationsOf,
+  type CheckFieldPath,
+  type CheckFile,
+  type Expectation,
+  type Step,
+} from '../../check/checks/file/check-file.ts'
+import { imageChangeText, rateChangeText } from '../../check/checks/file/step-text.ts'
+import { withGeneratedVerdicts } from '../../check/checks/generate/generated-verdicts.ts'
+import { releasedVersionsFrom } from '../../check/checks/programs/calls/released-versions.ts'
+import { watchRoutes } from '../../check/checks/routes/watch-routes.ts'
+import type { CheckRun } from '../../check/checks/run/check-run.ts'
+import { TERMINAL } from '../../check/checks/run/commands.ts'
+import { runOnce } from '../../check/checks/run/run.ts'
+import { search } from '../../check/checks/search/search.ts'
+import { judgeSearch } from '../../check/checks/verdicts/verdicts.ts'
 import { checkBrokenRule } from '../../check/findings/checks/check-broken.ts'
 import { checkStepFailedRule } from '../../check/findings/checks/check-step-failed.ts'
 import { reproductionLines } from '../../check/findings/checks/check-wording.ts'
@@ -8,22 +24,6 @@ import { describeStepCause } from '../../check/findings/checks/step-cause.ts'
 import { causeUnder, type FindingText } from '../../check/findings/rule.ts'
 import type { ExpectationResult } from '../../check/model/check-result.ts'
 import type { Finding } from '../../check/model/finding.ts'
-import {
-  allExpectationsOf,
-  type CheckFieldPath,
-  type CheckFile,
-  type Expectation,
-  type Step,
-} from '../../check/specs/file/check-file.ts'
-import { imageChangeText, rateChangeText } from '../../check/specs/file/step-text.ts'
-import { withGeneratedVerdicts } from '../../check/specs/generate/generated-verdicts.ts'
-import { releasedVersionsFrom } from '../../check/specs/programs/calls/released-versions.ts'
-import { watchRoutes } from '../../check/specs/routes/watch-routes.ts'
-import type { CheckRun } from '../../check/specs/run/check-run.ts'
-import { TERMINAL } from '../../check/specs/run/commands.ts'
-import { runOnce } from '../../check/specs/run/run.ts'
-import { search } from '../../check/specs/search/search.ts'
-import { judgeSearch } from '../../check/specs/verdicts/verdicts.ts'
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import { moveTo, type Run } from '../../search/runner.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { namespaceWith, TWINS } from '../../check/specs/generate/fixtures.ts'
+import { namespaceWith, TWINS } from '../../check/checks/generate/fixtures.ts'
 import { apiObjects, cluster } from '../../index.ts'
 
 const { where, whole, holed } = TWINS['init containers']

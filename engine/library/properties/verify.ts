@@ -11,8 +11,8 @@
  * argument, because the original cluster sees nothing of the plan. `verify` throws if one reads the original.
  */
 
+import type { CheckFile } from '../../check/checks/file/check-file.ts'
 import type { ExpectationResult } from '../../check/model/check-result.ts'
-import type { CheckFile } from '../../check/specs/file/check-file.ts'
 import type { World } from '../../cluster/world.ts'
 import { descriptionOfProperty, type PropertyViolation } from '../../search/property.ts'
 import { type PropertyRun, recover, startRun } from '../../search/property-run.ts'

@@ -6,6 +6,7 @@
  * A Check reports an error for such traffic instead.
  */
 import * as z from 'zod'
+import { withImageChange } from '../../check/checks/run/image-change.ts'
 import {
   definedFields,
   requestCost,
@@ -14,7 +15,6 @@ import {
   trafficSource,
 } from '../../check/config/traffic-schema.ts'
 import { validate } from '../../check/schema/problems.ts'
-import { withImageChange } from '../../check/specs/run/image-change.ts'
 import { imageSettingsOf } from '../../cluster/configure-images.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import { act } from '../../cluster/run.ts'

@@ -1,6 +1,7 @@
 /** The trials of the last stage: a sale, the budget after it, a Pod that hangs, and a database that becomes slow. */
+
+import { withImageChange } from '../../../engine/check/checks/run/image-change.ts'
 import { intervene, runMonitored } from '../../../engine/check/deploy/monitor/tracks.ts'
-import { withImageChange } from '../../../engine/check/specs/run/image-change.ts'
 import { act } from '../../../engine/cluster/run.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { injectFault } from '../../../engine/library/properties/inject.ts'

@@ -1,12 +1,12 @@
 /** The Check that a user would write for an outage, and what the checker reports about it. */
 import { stringify } from 'yaml'
+import { inputSource } from '../../../engine/check/checks/inputs/input-source.ts'
+import { inputsFor } from '../../../engine/check/checks/inputs/inputs.ts'
+import { runCheck } from '../../../engine/check/checks/run-check.ts'
 import { readManifests } from '../../../engine/check/load/files/read-manifests.ts'
 import type { CheckResult } from '../../../engine/check/model/check-result.ts'
 import { memoryFiles } from '../../../engine/check/model/file-tree.ts'
 import { findingText } from '../../../engine/check/model/finding.ts'
-import { inputSource } from '../../../engine/check/specs/inputs/input-source.ts'
-import { inputsFor } from '../../../engine/check/specs/inputs/inputs.ts'
-import { runCheck } from '../../../engine/check/specs/run-check.ts'
 import { type Millis, seconds } from '../../../engine/std/time.ts'
 import { clientPodOf, manifestsOf } from './manifests.ts'
 import {

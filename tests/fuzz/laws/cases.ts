@@ -1,13 +1,13 @@
 /** Generates specs about one small application, and gives their verdicts and causes. */
 import fc from 'fast-check'
 import '../../../engine/parts/index.ts'
-import { explainRun } from '../../../engine/check/specs/causes/find-cause.ts'
-import { watchPast } from '../../../engine/check/specs/causes/watch.ts'
-import { deployedCheckOf, workload } from '../../../engine/check/specs/exhaustive-fixtures.ts'
-import { readCheckFile } from '../../../engine/check/specs/file/read-check.ts'
-import { runOnce } from '../../../engine/check/specs/run/run.ts'
-import { search } from '../../../engine/check/specs/search/search.ts'
-import { judgeSearch } from '../../../engine/check/specs/verdicts/verdicts.ts'
+import { explainRun } from '../../../engine/check/checks/causes/find-cause.ts'
+import { watchPast } from '../../../engine/check/checks/causes/watch.ts'
+import { deployedCheckOf, workload } from '../../../engine/check/checks/exhaustive-fixtures.ts'
+import { readCheckFile } from '../../../engine/check/checks/file/read-check.ts'
+import { runOnce } from '../../../engine/check/checks/run/run.ts'
+import { search } from '../../../engine/check/checks/search/search.ts'
+import { judgeSearch } from '../../../engine/check/checks/verdicts/verdicts.ts'
 import { lazyTable } from '../../../engine/std/cache.ts'
 
 const container = { readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 5 } }

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { runOnce } from '../../../engine/check/specs/run/run.ts'
+import { runOnce } from '../../../engine/check/checks/run/run.ts'
 import { verify } from '../../../engine/index.ts'
 import { clusterFrom } from '../../../engine/library/cluster.ts'
 import { runParameters } from '../fuzz.ts'

@@ -2,8 +2,8 @@
  * What the operators of a Check mean, as a slow evaluator over a whole recorded run. It shares the value of a condition in one state with the
  * monitors, and nothing about time. `runs[n]` is the recording with only the first n steps, so the last one is the real run.
  */
-import { changedObject } from '../../../engine/check/specs/run/convergence.ts'
-import { runOnce } from '../../../engine/check/specs/run/run.ts'
+import { changedObject } from '../../../engine/check/checks/run/convergence.ts'
+import { runOnce } from '../../../engine/check/checks/run/run.ts'
 import { allPods } from '../../../engine/cluster/world.ts'
 import { allWorkloads, pendingRollout } from '../../../engine/conditions/functions/objects.ts'
 import { checkOf } from './cases.ts'

@@ -5,6 +5,7 @@
 
 import type { ComponentChildren } from 'preact'
 import { el, prose } from '#shared/markup.ts'
+import { EXPLORER_HINT } from '../../../../engine/check/checks/link.ts'
 import { checkBrokenRule } from '../../../../engine/check/findings/checks/check-broken.ts'
 import { userImpactLines } from '../../../../engine/check/findings/checks/traffic-results.ts'
 import type { CheckResult, RecordedCounterexample } from '../../../../engine/check/model/check-result.ts'
@@ -17,7 +18,6 @@ import type { AdviceLine } from '../../../../engine/check/report/wording/advice.
 import { type CauseGroup, reachText } from '../../../../engine/check/report/wording/causes.ts'
 import type { SourceLines } from '../../../../engine/check/report/wording/source-lines.ts'
 import { fixOrRemedyOf } from '../../../../engine/check/report/wording/wording.ts'
-import { EXPLORER_HINT } from '../../../../engine/check/specs/link.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import { counterexamplePlayer, foldedCharts } from './counterexample.ts'

@@ -3,6 +3,7 @@
 import { type ComponentChildren, Fragment, h } from 'preact'
 import { renderToString } from 'preact-render-to-string'
 import { el } from '#shared/markup.ts'
+import { replayLink } from '../../../../engine/check/checks/link.ts'
 import type { Report } from '../../../../engine/check/model/report.ts'
 import { countsOf } from '../../../../engine/check/report/results/counts.ts'
 import { outcomeAt } from '../../../../engine/check/report/results/exit-code.ts'
@@ -21,7 +22,6 @@ import { searchLines } from '../../../../engine/check/report/wording/search-word
 import { lineReader, quotedFindingsOf } from '../../../../engine/check/report/wording/source-lines.ts'
 import { withoutSuggestions } from '../../../../engine/check/report/wording/suggestions.ts'
 import { type ReadableReport, scopeText, verdictText } from '../../../../engine/check/report/wording/wording.ts'
-import { replayLink } from '../../../../engine/check/specs/link.ts'
 import manifest from '../../../../package.json' with { type: 'json' }
 import { reportScript } from '../../../../scripts/build/report-script.js'
 import { reportStyles } from '../../../../scripts/build/report-styles.js'

@@ -23,6 +23,6 @@ test("the course's cluster imports the table only for the terminal's checker", (
       /^(?:import|export) (?!type )[^'=]*'([.#][^']*\.(?:ts|json))'/gm,
     ))
       seen.add(relative('.', importedPath(path, file)))
-  expect(seen).toContain(join('engine/check/specs/run-check.ts'))
+  expect(seen).toContain(join('engine/check/checks/run-check.ts'))
   expect(seen).not.toContain(join('engine/check/knowledge/kubernetes-versions.generated.json'))
 })

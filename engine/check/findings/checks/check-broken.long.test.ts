@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { imageOf, manifest, runBriefly, workload } from '../../specs/exhaustive-fixtures.ts'
+import { imageOf, manifest, runBriefly, workload } from '../../checks/exhaustive-fixtures.ts'
 
 const WEB = workload('web', { kind: 'StatefulSet', replicas: 1 })
 const HAS_MAP = "configmaps.exists(c, c.metadata.name == 'a')"

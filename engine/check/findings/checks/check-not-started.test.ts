@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { imageOf, runBriefly, workload } from '../../specs/exhaustive-fixtures.ts'
+import { imageOf, runBriefly, workload } from '../../checks/exhaustive-fixtures.ts'
 import { checkNotStartedRule } from './check-not-started.ts'
 
 test('a Check with an invalid image quotes the finding that says why', () => {

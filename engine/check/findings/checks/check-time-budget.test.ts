@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkFiles } from '../../../../tests/helpers/check-files.ts'
+import { checkYaml, HOLDS } from '../../checks/fixtures.ts'
 import { allFindings } from '../../report/results/findings.ts'
-import { checkYaml, HOLDS } from '../../specs/fixtures.ts'
 
 async function notesOf(spec: string, ...flags: readonly string[]) {
   const report = await checkFiles(

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { checkOptionsFor, manifest, workload } from '../../specs/exhaustive-fixtures.ts'
-import { readCheckFile } from '../../specs/file/read-check.ts'
-import { runCheck } from '../../specs/run-check.ts'
+import { checkOptionsFor, manifest, workload } from '../../checks/exhaustive-fixtures.ts'
+import { readCheckFile } from '../../checks/file/read-check.ts'
+import { runCheck } from '../../checks/run-check.ts'
 
 const HOLDS = { expect: [{ always: 'true' }] }
 const TRAFFIC = { traffic: [{ name: 'shop', url: 'http://web/', rate: '1/s' }] }

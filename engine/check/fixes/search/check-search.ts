@@ -6,12 +6,12 @@
 
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
+import type { Advised } from '../../checks/advice/advise.ts'
 import type { CheckResult, Counterexample } from '../../model/check-result.ts'
 import type { FixEffect, Unfixed } from '../../model/fix-result.ts'
 import { REMEDY_NAMES } from '../../model/fix-result.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
-import type { Advised } from '../../specs/advice/advise.ts'
 import { remediesFor, targetsIn } from '../remedies/catalogue.ts'
 import { declinedFor } from '../remedies/declined.ts'
 import { wasDownAtViolation } from '../remedies/down-at-violation.ts'

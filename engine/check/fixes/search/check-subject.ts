@@ -3,6 +3,22 @@
 import { lazy } from '../../../std/cache.ts'
 import { type JsonValue, jsonListAt, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
+import type { Advised } from '../../checks/advice/advise.ts'
+import { changedStep, inputsWithChanges } from '../../checks/advice/changed-inputs.ts'
+import { patchesOfCheck } from '../../checks/advice/check-patches.ts'
+import type { CheckOptions } from '../../checks/check-options.ts'
+import type { CheckFile } from '../../checks/file/check-file.ts'
+import { readCheckFile } from '../../checks/file/read-check.ts'
+import { secretsOfCheck } from '../../checks/inputs/check-secrets.ts'
+import { inputsFor, type LoadedInputs, manifestsInSteps } from '../../checks/inputs/inputs.ts'
+import { locatorFor, runCheck } from '../../checks/run-check.ts'
+import {
+  type CheckFlags,
+  checkOptionsOf,
+  checksIn,
+  type FoundCheck,
+  inputSourceOfCheck,
+} from '../../checks/run-checks.ts'
 import { decodeText } from '../../load/files/text.ts'
 import type { CheckResult, Counterexample } from '../../model/check-result.ts'
 import { DEFAULT_CONFIG } from '../../model/config.ts'
@@ -10,22 +26,6 @@ import type { FileTree } from '../../model/file-tree.ts'
 import { nameOf } from '../../model/identity.ts'
 import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectChange, Patch } from '../../model/remedy.ts'
-import type { Advised } from '../../specs/advice/advise.ts'
-import { changedStep, inputsWithChanges } from '../../specs/advice/changed-inputs.ts'
-import { patchesOfCheck } from '../../specs/advice/check-patches.ts'
-import type { CheckOptions } from '../../specs/check-options.ts'
-import type { CheckFile } from '../../specs/file/check-file.ts'
-import { readCheckFile } from '../../specs/file/read-check.ts'
-import { secretsOfCheck } from '../../specs/inputs/check-secrets.ts'
-import { inputsFor, type LoadedInputs, manifestsInSteps } from '../../specs/inputs/inputs.ts'
-import { locatorFor, runCheck } from '../../specs/run-check.ts'
-import {
-  type CheckFlags,
-  checkOptionsOf,
-  checksIn,
-  type FoundCheck,
-  inputSourceOfCheck,
-} from '../../specs/run-checks.ts'
 import { withChangedFiles } from '../patch/draft.ts'
 import { editedFilesOf } from '../patch/edited-files.ts'
 import { withEdit } from '../patch/field-edits.ts'

@@ -3,6 +3,7 @@
  * The cause of a failure orders the remedies, and only a trial accepts one.
  */
 
+import { checksIn } from '../../checks/run-checks.ts'
 import { secretsOfInput } from '../../load/input-secrets.ts'
 import { loadRevision } from '../../load/revision.ts'
 import { ofOneCluster, withSnapshot } from '../../load/snapshot/revision.ts'
@@ -22,7 +23,6 @@ import {
 } from '../../options.ts'
 import { otherApplicationsFinder } from '../../plain-check/other-applications.ts'
 import { hasFailedScenario, isBrokenCheck } from '../../report/results/fixable.ts'
-import { checksIn } from '../../specs/run-checks.ts'
 import { targetsIn } from '../remedies/catalogue.ts'
 import { nonProductionFinder } from '../remedies/non-production.ts'
 import { applicationId, applicationSubject, mayGetFix, type SubjectContext } from './application-subject.ts'

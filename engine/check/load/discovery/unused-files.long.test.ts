@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { check } from '../../../library/check.ts'
+import { checkYaml, HOLDS } from '../../checks/fixtures.ts'
 import { coverageOf } from '../../report/results/coverage.ts'
 import { coverageProblem } from '../../report/results/coverage-problem.ts'
 import { leftOutLines } from '../../report/wording/coverage-wording.ts'
 import { verdictText } from '../../report/wording/wording.ts'
-import { checkYaml, HOLDS } from '../../specs/fixtures.ts'
 import { configMap } from './fixtures.ts'
 
 type Files = Record<string, string>

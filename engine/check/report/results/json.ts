@@ -361,7 +361,7 @@ export function reportJson(report: Report, exit: number) {
  * - `limit.failure` says how the Check fails at the first value beyond the boundary.
  * - `faultCoverage.cases` has the progress of an exhaustive search for each number of faults (see `CaseCount`). A
  *   case may be `skipped` if the same fault, injected just before, passed well within every deadline (see
- *   `specs/search/exhaustive/close-starts.ts`).
+ *   `checks/search/exhaustive/close-starts.ts`).
  * - `faultCoverage.shortfalls` lists the settings of the Check that had no effect.
  *
  * An entry of `findings` has the fields of `Finding`, and these where they apply:

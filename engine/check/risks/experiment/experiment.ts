@@ -7,6 +7,7 @@ import type { World } from '../../../cluster/world.ts'
 import type { WorkloadSymptom } from '../../../diagnosis/outages/explain.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import type { Millis } from '../../../std/time.ts'
+import type { CheckRun, Violation } from '../../checks/run/check-run.ts'
 import type { Spread } from '../../findings/checks/failure-spread.ts'
 import type { RemedySettings, TypedRemedy } from '../../fixes/remedies/remedy.ts'
 import type { ApplicationModel, CheckSetup } from '../../model/application-model.ts'
@@ -19,7 +20,6 @@ import type { ObjectChange } from '../../model/remedy.ts'
 import type { OperationName } from '../../model/risk-operations.ts'
 import type { Harm, HarmType, RiskCondition, RiskFix } from '../../model/risk-report.ts'
 import type { Workload } from '../../model/workload.ts'
-import type { CheckRun, Violation } from '../../specs/run/check-run.ts'
 
 /** The application, or an independent part of it, for which experiments are generated. */
 export interface Subject {

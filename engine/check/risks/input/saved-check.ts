@@ -7,7 +7,7 @@ import { wrapText } from '../../../std/wrap-text.ts'
 import type { SourceConfig } from '../../model/config.ts'
 import type { Risk } from '../../model/risk-report.ts'
 import { riskSentence } from '../../report/risks/wording.ts'
-import { sourceEntry } from '../../starter-spec/template.ts'
+import { sourceEntry } from '../../starter-check/template.ts'
 
 const WIDTH = 118
 

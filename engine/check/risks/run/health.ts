@@ -2,12 +2,12 @@
 import type { SpreadStage } from '../../../diagnosis/outages/traffic/stages.ts'
 import type { Millis } from '../../../std/time.ts'
 import { summarize } from '../../../traffic/statistics.ts'
+import type { CheckRun } from '../../checks/run/check-run.ts'
+import type { CountPoint } from '../../checks/verdicts/metrics/replica-counts.ts'
+import type { RunWatch } from '../../checks/verdicts/metrics/run-watch.ts'
+import { incidentPeriods, periodOfRun } from '../../checks/verdicts/metrics/traffic-measurements.ts'
 import type { ApplicationModel } from '../../model/application-model.ts'
 import type { Health, HealthTrack } from '../../model/risk-report.ts'
-import type { CheckRun } from '../../specs/run/check-run.ts'
-import type { CountPoint } from '../../specs/verdicts/metrics/replica-counts.ts'
-import type { RunWatch } from '../../specs/verdicts/metrics/run-watch.ts'
-import { incidentPeriods, periodOfRun } from '../../specs/verdicts/metrics/traffic-measurements.ts'
 
 const MAX_CHANGES = 40
 

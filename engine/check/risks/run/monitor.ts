@@ -11,6 +11,7 @@ import { type Fault, totalDurationOf } from '../../../search/faults/catalogue.ts
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import type { Millis } from '../../../std/time.ts'
+import type { RunListener } from '../../checks/run/check-run.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import { serviceRoutesOf } from '../../deploy/monitor/routes.ts'
 import { isRaceWithProxy, type OutageSymptom } from '../../deploy/monitor/symptoms.ts'
@@ -25,7 +26,6 @@ import {
 import { deployedWorkloadsOf, nodeOf } from '../../deploy/monitor/workload.ts'
 import { TICK } from '../../model/simulated-time.ts'
 import { monitoredIn, readyAmong } from '../../rules/scenarios/baseline.ts'
-import type { RunListener } from '../../specs/run/check-run.ts'
 import type { FailureSpan } from './spans.ts'
 import type { InjectedFault } from './unavoidable.ts'
 

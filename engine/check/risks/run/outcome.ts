@@ -1,6 +1,8 @@
 /** Performs an experiment, and reduces it to plain data, which a thread or a shard can hand over. */
 
 import { scaleTargetTitle } from '../../../api/scale-target.ts'
+import type { PrepareCheck } from '../../checks/generated-checks.ts'
+import { spreadEntryOf } from '../../checks/verdicts/incident/spread.ts'
 import type { ApplicationModel, CheckSetup } from '../../model/application-model.ts'
 import type { NamedCause, Place } from '../../model/finding.ts'
 import { kindOf, locationIn, nameOf, namespaceOf, titleOf } from '../../model/identity.ts'
@@ -8,8 +10,6 @@ import type { Manifest } from '../../model/manifest.ts'
 import { namedCause } from '../../model/named-cause.ts'
 import { timesPerYearOf } from '../../model/risk-operations.ts'
 import type { ExperimentResult, Harm } from '../../model/risk-report.ts'
-import type { PrepareCheck } from '../../specs/generated-checks.ts'
-import { spreadEntryOf } from '../../specs/verdicts/incident/spread.ts'
 import type { Suspect } from '../experiment/experiment.ts'
 import { type CompleteExperiment, UNKNOWN_CAUSE } from '../experiment/general/complete.ts'
 import { setupWith } from './check-spec.ts'

@@ -4,6 +4,8 @@
  */
 
 import type { JsonObject } from '../../../std/json-value.ts'
+import { fairTrial, requiredEffects, type TrialRun } from '../../checks/advice/fair-trial.ts'
+import { type GeneratedCheckOptions, type PrepareCheck, preparerFor } from '../../checks/generated-checks.ts'
 import { withChanges } from '../../fixes/patch/with-changes.ts'
 import { type Executor, inTime } from '../../model/executor.ts'
 import { kindOf } from '../../model/identity.ts'
@@ -11,8 +13,6 @@ import type { Manifest } from '../../model/manifest.ts'
 import type { ObjectChange } from '../../model/remedy.ts'
 import type { Harm, RiskCondition } from '../../model/risk-report.ts'
 import type { Secrets } from '../../model/secrets.ts'
-import { fairTrial, requiredEffects, type TrialRun } from '../../specs/advice/fair-trial.ts'
-import { type GeneratedCheckOptions, type PrepareCheck, preparerFor } from '../../specs/generated-checks.ts'
 import { remediesOfFix } from '../experiment/suspects/fixes.ts'
 import { expectationOf, failedRequestsAtMost, setupWith, specOf } from '../run/check-spec.ts'
 import { observePlanned, type PlannedExperiment, type Symptom } from '../run/outcome.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { manifests as inputOf, testRule, withConfig } from '../../../../tests/helpers/rule-cases.ts'
+import { serverYaml } from '../../checks/traffic/fixtures.ts'
 import { readConfig } from '../../config/read.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
 import type { Config } from '../../model/config.ts'
 import { findingText } from '../../model/finding.ts'
 import { checkApplication } from '../../plain-check/application.ts'
-import { serverYaml } from '../../specs/traffic/fixtures.ts'
 import { container, deployment, inKubePublic, named, service, serving } from '../fixtures.ts'
 import '../../../parts/index.ts'
 

@@ -1,9 +1,9 @@
 /** Runs one of the gallery's example Checks, so that its page shows what the current simulator finds. */
 
+import { withoutChecks } from '#engine/check/checks/inputs/inputs.ts'
+import { runCheck } from '#engine/check/checks/run-check.ts'
 import { readManifests } from '#engine/check/load/files/read-manifests.ts'
 import type { CheckResult } from '#engine/check/model/check-result.ts'
-import { withoutChecks } from '#engine/check/specs/inputs/inputs.ts'
-import { runCheck } from '#engine/check/specs/run-check.ts'
 import { bundledEnvironment } from '#engine/library/check-controllers.ts'
 import { memoizeByString } from '#engine/std/cache.ts'
 import '#engine/parts/index.ts'

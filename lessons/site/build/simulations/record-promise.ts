@@ -1,5 +1,5 @@
 /** Records the run of a promise without faults, so that a page can show it before it loads the engine. */
-import { playPlan } from '#engine/check/specs/playback/play.ts'
+import { playPlan } from '#engine/check/checks/playback/play.ts'
 import { readPromiseFolder } from '#exercises/promises/disk.ts'
 import { repairedSource } from '#exercises/promises/task.ts'
 import { attackedRunOf } from '../../features/player/attacked-run.ts'

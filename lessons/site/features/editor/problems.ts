@@ -17,7 +17,7 @@ import { locate } from '#engine/std/yaml/locate.ts'
 import { parseSyntax, parseYaml, splitYaml, type YamlPart } from '#engine/std/yaml.ts'
 import { decoderProblems } from './decoder-problems.ts'
 
-const checks = lazyPart<typeof import('#engine/check/specs/file/read-check.ts')>('checks')
+const checks = lazyPart<typeof import('#engine/check/checks/file/read-check.ts')>('checks')
 
 export interface FileProblem {
   /** 1-based. */

@@ -1,10 +1,11 @@
 /** Makes the frames and the tracks of a run that has no Check, from states of its cluster that are already judged. */
+
+import { answerTopic, trafficTopic } from '#engine/check/checks/playback/topics/customers.ts'
+import { measureTopics } from '#engine/check/checks/playback/topics/measures.ts'
+import { topicTracks } from '#engine/check/checks/playback/topics/topic-tracks.ts'
+import { watchFrames } from '#engine/check/checks/verdicts/frames/frame-watch.ts'
+import { framesToKeep, runFramesAt, trackAt } from '#engine/check/checks/verdicts/frames/run-frames.ts'
 import type { PropertyState, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
-import { answerTopic, trafficTopic } from '#engine/check/specs/playback/topics/customers.ts'
-import { measureTopics } from '#engine/check/specs/playback/topics/measures.ts'
-import { topicTracks } from '#engine/check/specs/playback/topics/topic-tracks.ts'
-import { watchFrames } from '#engine/check/specs/verdicts/frames/frame-watch.ts'
-import { framesToKeep, runFramesAt, trackAt } from '#engine/check/specs/verdicts/frames/run-frames.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { createProbes } from '#engine/conditions/questions.ts'
 import type { Millis } from '#engine/std/time.ts'

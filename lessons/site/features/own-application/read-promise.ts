@@ -1,7 +1,8 @@
 /** Reads the learner's Check as a promise, or says what keeps it from being played. It runs in a worker. */
+
+import { deploySource } from '#engine/check/checks/playback/deployed-source.ts'
 import { type Finding, headline, isError } from '#engine/check/model/finding.ts'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
-import { deploySource } from '#engine/check/specs/playback/deployed-source.ts'
 import { DEFAULT_SEED } from '#engine/check/terminal/run-options.ts'
 import { bundledEnvironment } from '#engine/library/check-controllers.ts'
 import { budgetOf } from '#exercises/promises/read.ts'

@@ -1,20 +1,20 @@
 /** What a player can ask about a run. It runs in the worker, and masks the secrets in everything that is shown. */
 import * as z from 'zod'
-import { headline } from '#engine/check/model/finding.ts'
-import type { Cure, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
-import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
-import type { Secrets } from '#engine/check/model/secrets.ts'
-import { maskSource } from '#engine/check/report/mask/mask-source.ts'
-import { credentialMask } from '#engine/check/specs/explain/mask-credentials.ts'
-import { disclosesSecret } from '#engine/check/specs/inputs/source-secrets.ts'
-import { type Playback, playPlan, retargetPlan } from '#engine/check/specs/playback/play.ts'
-import { checkSourceSchema, runPlanSchema } from '#engine/check/specs/playback/schema.ts'
+import { credentialMask } from '#engine/check/checks/explain/mask-credentials.ts'
+import { disclosesSecret } from '#engine/check/checks/inputs/source-secrets.ts'
+import { type Playback, playPlan, retargetPlan } from '#engine/check/checks/playback/play.ts'
+import { checkSourceSchema, runPlanSchema } from '#engine/check/checks/playback/schema.ts'
 import {
   type SourceHost,
   type SourceOptions,
   sourceOptionsOf,
   type Unplayable,
-} from '#engine/check/specs/playback/source.ts'
+} from '#engine/check/checks/playback/source.ts'
+import { headline } from '#engine/check/model/finding.ts'
+import type { Cure, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
+import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
+import type { Secrets } from '#engine/check/model/secrets.ts'
+import { maskSource } from '#engine/check/report/mask/mask-source.ts'
 import { complete } from '#engine/cluster/terminal/completion.ts'
 import { SECOND_TERMINAL } from '#engine/cluster/terminal/second-terminal.ts'
 import type { World } from '#engine/cluster/world.ts'

@@ -1,7 +1,7 @@
 /** What the page makes of the promises of the course. */
 import { expect, test } from 'vitest'
+import { playPlan } from '#engine/check/checks/playback/play.ts'
 import { IN_ORDER } from '#engine/check/model/executor.ts'
-import { playPlan } from '#engine/check/specs/playback/play.ts'
 import { repairedSource, withCondition } from '#exercises/promises/task.ts'
 import { frameAtInstant } from '#shared/player/axis.ts'
 import { propertyStateAt } from '#shared/player/run.ts'

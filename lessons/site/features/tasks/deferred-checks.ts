@@ -2,7 +2,7 @@
  * Keeps the Checks of an exercise out of the stage's worker, where they would block the terminal for seconds. A grading stops at the first
  * Check whose results are unknown. The page has another worker run it, and asks again with the results.
  */
-import type { FileCheckResult } from '#engine/check/specs/each.ts'
+import type { FileCheckResult } from '#engine/check/checks/each.ts'
 import type { World } from '#engine/cluster/world.ts'
 import type { CheckJob } from '#engine/grading/check-exercises.ts'
 import type { Check, Exercise } from '#engine/grading/exercise.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
-import { checkYaml } from '#engine/check/specs/fixtures.ts'
+import { checkYaml } from '#engine/check/checks/fixtures.ts'
 import { haveInputsChanged } from '#engine/check/terminal/input-digests.ts'
 import { runSearchCommand } from '#engine/check/terminal/search-command.ts'
 import { hashWorld } from '#engine/cluster/hash.ts'

@@ -2,7 +2,7 @@
 import { globSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import '#engine/parts/index.ts'
-import { playPlan } from '#engine/check/specs/playback/play.ts'
+import { playPlan } from '#engine/check/checks/playback/play.ts'
 import { openShared, sharedFrom } from '#engine/cluster/history.ts'
 import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import { allPods, terminalOf } from '#engine/cluster/world.ts'

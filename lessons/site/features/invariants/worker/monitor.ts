@@ -1,7 +1,7 @@
 /** Follows one condition through the states of a cluster, and remembers when it was false. */
 
-import { credentialMask } from '#engine/check/specs/explain/mask-credentials.ts'
-import { measuredValues } from '#engine/check/specs/playback/properties/measured-values.ts'
+import { credentialMask } from '#engine/check/checks/explain/mask-credentials.ts'
+import { measuredValues } from '#engine/check/checks/playback/properties/measured-values.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { compileCondition } from '#engine/conditions/expression.ts'
 import { stepsNamedIn } from '#engine/conditions/functions/at-step.ts'

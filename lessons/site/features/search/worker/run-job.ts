@@ -1,4 +1,10 @@
 /** Runs the Checks of a source, or a command of the terminal, and reports what the page shows of them. */
+
+import type { CheckOptions } from '#engine/check/checks/check-options.ts'
+import { secretsOfCheck } from '#engine/check/checks/inputs/check-secrets.ts'
+import { withoutChecks } from '#engine/check/checks/inputs/inputs.ts'
+import { checkNamesOf, type SourceHost, sourceOptionsOf } from '#engine/check/checks/playback/source.ts'
+import { runCheck } from '#engine/check/checks/run-check.ts'
 import { readManifests } from '#engine/check/load/files/read-manifests.ts'
 import type { CheckOutcome } from '#engine/check/model/check-result.ts'
 import type { Executor } from '#engine/check/model/executor.ts'
@@ -7,11 +13,6 @@ import type { CheckSource } from '#engine/check/model/run-plan.ts'
 import type { Secrets } from '#engine/check/model/secrets.ts'
 import { checkManifests } from '#engine/check/plain-check/check-manifests.ts'
 import { maskResult } from '#engine/check/report/mask/mask-results.ts'
-import type { CheckOptions } from '#engine/check/specs/check-options.ts'
-import { secretsOfCheck } from '#engine/check/specs/inputs/check-secrets.ts'
-import { withoutChecks } from '#engine/check/specs/inputs/inputs.ts'
-import { checkNamesOf, type SourceHost, sourceOptionsOf } from '#engine/check/specs/playback/source.ts'
-import { runCheck } from '#engine/check/specs/run-check.ts'
 import type { CheckWatcher } from '#engine/check/terminal/check-watcher.ts'
 import {
   runSearchCommand,

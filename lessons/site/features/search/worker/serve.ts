@@ -1,7 +1,8 @@
 /** Answers the requests of the page in a worker of a search. The page stops a search by terminating its workers. */
+
+import type { SourceHost } from '#engine/check/checks/playback/source.ts'
 import { IN_ORDER } from '#engine/check/model/executor.ts'
 import type { CheckSource } from '#engine/check/model/run-plan.ts'
-import type { SourceHost } from '#engine/check/specs/playback/source.ts'
 import type { SearchJob, SearchRequest, SearchResponse } from '../protocol.ts'
 import { runJob } from './run-job.ts'
 import { computeItems, isWorthSharing, type JobState, runPass, type SharingRule } from './shared-job.ts'

@@ -1,6 +1,7 @@
 /** A worker's side of a job that several workers may share. protocol.ts describes the steps. */
+
+import type { SourceHost } from '#engine/check/checks/playback/source.ts'
 import type { Batch, Executor } from '#engine/check/model/executor.ts'
-import type { SourceHost } from '#engine/check/specs/playback/source.ts'
 import type { SearchJob, SearchResponse, SharedBatch } from '../protocol.ts'
 import type { SearchUpdate } from '../state.ts'
 import { runJob } from './run-job.ts'

@@ -1,5 +1,6 @@
 /** Turns the checker's results and events into what the page shows. Everything passes through here to have its secrets masked. */
 
+import type { SearchEvent } from '#engine/check/checks/search/progress.ts'
 import { checkBrokenRule } from '#engine/check/findings/checks/check-broken.ts'
 import { withoutConditionalPass } from '#engine/check/findings/checks/check-conditional.ts'
 import { faultCoverageLines } from '#engine/check/findings/checks/fault-coverage-text.ts'
@@ -14,7 +15,6 @@ import { type Finding, headline, isFixUntried } from '#engine/check/model/findin
 import type { Secrets } from '#engine/check/model/secrets.ts'
 import type { ManifestsResult } from '#engine/check/plain-check/check-manifests.ts'
 import { maskResult } from '#engine/check/report/mask/mask-results.ts'
-import type { SearchEvent } from '#engine/check/specs/search/progress.ts'
 import { sum } from '#engine/std/lists.ts'
 import type { Bound, SearchOutcome, ShownFinding, ShownResult, ShownRun } from '../state.ts'
 

@@ -172,7 +172,7 @@ test.each([
   ['tests/checks/all-on-one-node.yaml', 1, /^- +nodeSelector:/m],
   ['tests/checks/rollout-without-room.yaml', 1, /^\+ +maxUnavailable: 1/m],
   // Spreading would pass only because the two Pods then share another node.
-  ['engine/check/specs/playback/testdata/too-few-replicas.yaml', 1556, /^\+ +replicas: 4/m],
+  ['engine/check/checks/playback/testdata/too-few-replicas.yaml', 1556, /^\+ +replicas: 4/m],
 ])('the cure of %s follows from the state of its workloads', (path, seed, change) => {
   const { playbacks } = runCheck({ ...sourceOptionsOf({ path, files: { [path]: readFileSync(path, 'utf8') } }), seed })
   expect(playbacks[0].run.cure.diff.join('\n')).toMatch(change)

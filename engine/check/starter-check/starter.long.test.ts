@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
-import { manifest, workload } from '../specs/exhaustive-fixtures.ts'
+import { manifest, workload } from '../checks/exhaustive-fixtures.ts'
 import { starterFor } from './fixtures.ts'
 import { starterNotes } from './starter-check.ts'
 
