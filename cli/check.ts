@@ -7,11 +7,11 @@
  */
 
 import { checkEach } from '../engine/check/each.ts'
-import { DEFAULT_CONFIG } from '../engine/check/model/config.ts'
-import type { FileTree } from '../engine/check/model/file-tree.ts'
-import type { QueryStore } from '../engine/check/model/query-store.ts'
-import type { Report } from '../engine/check/model/report.ts'
-import { setFlagsOf } from '../engine/check/model/set-flags.ts'
+import { DEFAULT_CONFIG } from '../engine/check/model/applications/config.ts'
+import type { FileTree } from '../engine/check/model/files/file-tree.ts'
+import type { QueryStore } from '../engine/check/model/files/query-store.ts'
+import { setFlagsOf } from '../engine/check/model/files/set-flags.ts'
+import type { Report } from '../engine/check/model/results/report.ts'
 import { editablePathsOf, type RunOptions } from '../engine/check/options.ts'
 import { startRecording } from '../engine/check/queries/recording.ts'
 import { beginRun, newQueryStore } from '../engine/check/queries/store.ts'

@@ -1,6 +1,6 @@
 /** `kubefold render`: prints the objects that `kubefold check` would deploy. */
 
-import { findingText, placeText } from '../engine/check/model/finding.ts'
+import { findingText, placeText } from '../engine/check/model/findings/finding.ts'
 import { type Rendering, renderSources } from '../engine/check/render.ts'
 import { unique } from '../engine/std/lists.ts'
 import { CHECK_FLAGS, SOURCE_FLAGS } from './check/flags.ts'

@@ -1,6 +1,6 @@
 /** `kubefold why`, which is also `kubectl why`: explains what is failing in a real cluster, or in a dump of one. */
 
-import type { ReadFailure } from '../engine/check/model/cluster-snapshot.ts'
+import type { ReadFailure } from '../engine/check/model/applications/cluster-snapshot.ts'
 import { observedWorld } from '../engine/cluster/observed/world.ts'
 import { helpWidthOf } from '../engine/cluster/terminal/help-state.ts'
 import { questionErrorText } from '../engine/diagnosis/questions/error-texts.ts'

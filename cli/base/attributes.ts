@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { baseName } from '../../engine/check/model/paths.ts'
+import { baseName } from '../../engine/check/model/files/paths.ts'
 import { type GitWithoutDrivers, gitAnswer, runGit, type ScratchCheckout } from './git.ts'
 import type { Commit, Entry } from './objects.ts'
 

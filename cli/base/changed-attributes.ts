@@ -1,5 +1,5 @@
 /** Finds the files that git checks out differently after a change, because it edits a `.gitattributes` or moves them under other patterns. */
-import { join, parentOf } from '../../engine/check/model/paths.ts'
+import { join, parentOf } from '../../engine/check/model/files/paths.ts'
 import { jsonEquals } from '../../engine/std/json-value.ts'
 import { ATTRIBUTES_FILE, type Conversion } from './attributes.ts'
 import type { Commit, Entry } from './objects.ts'

@@ -1,8 +1,8 @@
 /** Lists the files in which a work tree differs from a commit, including untracked ones. A renamed file is a removal and an addition. */
 import { createHash } from 'node:crypto'
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
-import { type FileTree, isFile } from '../../engine/check/model/file-tree.ts'
-import { join } from '../../engine/check/model/paths.ts'
+import { type FileTree, isFile } from '../../engine/check/model/files/file-tree.ts'
+import { join } from '../../engine/check/model/files/paths.ts'
 import { gitWithoutDrivers, recordsOf, runGit } from './git.ts'
 
 const SHA1_LENGTH = 40

@@ -11,8 +11,8 @@
  * Left out: filter drivers, which are programs that the repository chooses. Only their earlier results are used.
  */
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
-import { type FileTree, isFile } from '../../engine/check/model/file-tree.ts'
-import { baseName, join } from '../../engine/check/model/paths.ts'
+import { type FileTree, isFile } from '../../engine/check/model/files/file-tree.ts'
+import { baseName, join } from '../../engine/check/model/files/paths.ts'
 import { lazy, optimizationsEnabled } from '../../engine/std/cache.ts'
 import { unique } from '../../engine/std/lists.ts'
 import { baseConversion, workTreeConversion } from './attributes.ts'

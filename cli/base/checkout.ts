@@ -6,8 +6,8 @@
  */
 
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
-import type { FileTree } from '../../engine/check/model/file-tree.ts'
-import { join, parentOf } from '../../engine/check/model/paths.ts'
+import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
+import { join, parentOf } from '../../engine/check/model/files/paths.ts'
 import { type CheckedOutContents, checkedOutContents } from './checked-out-contents.ts'
 import { recordsOf, runGit, splitAtTab } from './git.ts'
 import type { Commit } from './objects.ts'

@@ -4,8 +4,8 @@
  */
 
 import { isInGitFolder, toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
-import { type FileInfo, type FileTree, isFolder } from '../../engine/check/model/file-tree.ts'
-import { baseName, join, parentOf } from '../../engine/check/model/paths.ts'
+import { type FileInfo, type FileTree, isFolder } from '../../engine/check/model/files/file-tree.ts'
+import { baseName, join, parentOf } from '../../engine/check/model/files/paths.ts'
 import { lazy } from '../../engine/std/cache.ts'
 import { isWithin } from '../../engine/std/paths.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'

@@ -4,7 +4,7 @@
  */
 import type { Repository, Revision } from '../../engine/check/load/base/locate.ts'
 import { workTreeOf } from '../../engine/check/load/files/read-gate.ts'
-import type { FileTree } from '../../engine/check/model/file-tree.ts'
+import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
 import { UsageError } from '../command.ts'
 import { withBuiltDependencies } from './built-dependencies.ts'
 import { commitTree } from './commit-tree.ts'

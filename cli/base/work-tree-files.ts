@@ -1,7 +1,7 @@
 /** Finds the blob that git would store for each file of a work tree, whether or not the file is staged. No filter driver runs. */
 import { lstatSync, type Stats } from 'node:fs'
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
-import { join } from '../../engine/check/model/paths.ts'
+import { join } from '../../engine/check/model/files/paths.ts'
 import { lazy } from '../../engine/std/cache.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
 import { type GitWithoutDrivers, recordsOf, runGit, splitAtTab } from './git.ts'

@@ -1,7 +1,7 @@
 /** Tells the main thread what worker threads have read, because the output of the whole run depends on that too. */
 import type { Batch, Executor } from '../../engine/check/model/executor.ts'
-import type { FileTree } from '../../engine/check/model/file-tree.ts'
-import type { Read } from '../../engine/check/model/query-store.ts'
+import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
+import type { Read } from '../../engine/check/model/files/query-store.ts'
 import { addToRecording } from '../../engine/check/queries/recording.ts'
 import { workerThreadData } from '../parallel/worker-thread.ts'
 

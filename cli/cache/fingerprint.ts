@@ -2,7 +2,7 @@
  * Turns data into a short text that differs whenever the data does. The order of keys counts. Functions and the places of manifests
  * do not, so the caller accounts for what they read.
  */
-import type { Manifest } from '../../engine/check/model/manifest.ts'
+import type { Manifest } from '../../engine/check/model/objects/manifest.ts'
 import { sha256 } from '../fetch/cache.ts'
 
 /** A longer text is replaced by its digest. */

@@ -4,7 +4,7 @@
  */
 
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
-import type { ResultCache } from '../../engine/check/model/query-store.ts'
+import type { ResultCache } from '../../engine/check/model/files/query-store.ts'
 import type { RevisionTrees } from '../../engine/check/queries/recording.ts'
 import { optimizationsEnabled } from '../../engine/std/cache.ts'
 import { CHECK_FLAGS } from '../check/flags.ts'

@@ -8,7 +8,7 @@
  */
 
 import { extname } from 'node:path'
-import type { Secrets } from '../../engine/check/model/secrets.ts'
+import type { Secrets } from '../../engine/check/model/objects/secrets.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { inputsOfRevisions, startRecording } from '../../engine/check/queries/recording.ts'
 import { loadStored, saveStored } from '../../engine/check/queries/stored.ts'

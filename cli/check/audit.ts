@@ -2,7 +2,7 @@
 import { loadAudit } from '../../engine/check/audit.ts'
 import { checkedPaths } from '../../engine/check/load/files/read-gate.ts'
 import { isSnapshotFile } from '../../engine/check/load/snapshot/file.ts'
-import type { Report } from '../../engine/check/model/report.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { observedWorld } from '../../engine/cluster/observed/world.ts'
 import { auditCluster } from '../cluster/audit-cluster.ts'

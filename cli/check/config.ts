@@ -1,7 +1,7 @@
 /** Loads `kubefold.yaml`. */
 
-import { type Config, DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
-import type { FileTree } from '../../engine/check/model/file-tree.ts'
+import { type Config, DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
+import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
 import { diskFiles } from '../disk/files.ts'
 import { findConfig } from './find-config.ts'
 

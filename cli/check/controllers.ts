@@ -4,7 +4,7 @@
  * The module is the one that `kubefold explore FILE` takes, and a `.ts` module needs Node 22.18 or later. With this
  * flag, the report has no links that replay a failure in the browser.
  */
-import type { CheckControllers } from '../../engine/check/model/environment.ts'
+import type { CheckControllers } from '../../engine/check/model/applications/environment.ts'
 import { checkControllers } from '../../engine/library/check-controllers.ts'
 import { type ParsedArgs, UsageError } from '../command.ts'
 import { loadOptions } from '../module-loader.ts'

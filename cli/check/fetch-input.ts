@@ -1,8 +1,8 @@
 /** Fetches what a run of `kubefold check` needs, and reports on standard error. The network code is loaded only with this module. */
 import { leavesWorkTree } from '../../engine/check/load/files/read-gate.ts'
-import type { Config } from '../../engine/check/model/config.ts'
-import type { ImageAnswer, ImageFacts } from '../../engine/check/model/image-facts.ts'
-import { sourceText } from '../../engine/check/model/remote-source.ts'
+import type { Config } from '../../engine/check/model/applications/config.ts'
+import type { ImageAnswer, ImageFacts } from '../../engine/check/model/applications/image-facts.ts'
+import { sourceText } from '../../engine/check/model/files/remote-source.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { checkSources, imagesToFetch } from '../../engine/check/run.ts'
 import { counted } from '../../engine/std/plural.ts'

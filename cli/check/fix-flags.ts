@@ -1,6 +1,6 @@
 /** The flags that search for verified fixes and write them, and when the search runs without them. */
-import { REMEDY_NAMES, type RemedyName } from '../../engine/check/model/fix-result.ts'
-import type { Report } from '../../engine/check/model/report.ts'
+import { REMEDY_NAMES, type RemedyName } from '../../engine/check/model/results/fix-result.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 import { isCheapToFix } from '../../engine/check/report/results/fixable.ts'
 import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { unknownName } from '../suggest.ts'

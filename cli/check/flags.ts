@@ -2,18 +2,18 @@
 
 import { MAX_RUNS } from '../../engine/check/checks/file/max-runs.ts'
 import { isReleaseName, RELEASE_NAME_RULE } from '../../engine/check/load/helm/release-name.ts'
-import {
-  type KubernetesVersion,
-  parseKubernetesVersion,
-  VERSION_RANGE,
-} from '../../engine/check/model/kubernetes-version.ts'
-import { FAIL_ON_LEVELS, type FailureThreshold } from '../../engine/check/model/report.ts'
+import { FAIL_ON_LEVELS, type FailureThreshold } from '../../engine/check/model/results/report.ts'
 import {
   SCENARIO_NAMES,
   type ScenarioName,
   SELECTABLE_SCENARIOS,
   selectScenarios,
-} from '../../engine/check/model/scenario-result.ts'
+} from '../../engine/check/model/runs/scenario-result.ts'
+import {
+  type KubernetesVersion,
+  parseKubernetesVersion,
+  VERSION_RANGE,
+} from '../../engine/check/model/versions/kubernetes-version.ts'
 import { GROUPS, LINTS } from '../../engine/check/rules/lints/lints.ts'
 import { MAX_NODES } from '../../engine/cluster/max-nodes.ts'
 import { parseDuration } from '../../engine/std/duration.ts'

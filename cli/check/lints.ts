@@ -1,6 +1,6 @@
 /** The flags `--lint` and `--list-lints`. */
 
-import type { LintSelection } from '../../engine/check/model/config.ts'
+import type { LintSelection } from '../../engine/check/model/applications/config.ts'
 import { choiceProblem, isEnabled, LINTS, parseSwitch } from '../../engine/check/rules/lints/lints.ts'
 import { columns, type ParsedArgs, UsageError } from '../command.ts'
 

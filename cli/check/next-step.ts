@@ -1,6 +1,6 @@
 /** The one command that a text report suggests. It repeats the user's paths and flags, so that it works as printed. */
 import { dirname } from 'node:path'
-import type { Report } from '../../engine/check/model/report.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 import { filesOfTriedFixes } from '../../engine/check/report/results/fixable.ts'
 import {
   commandLineOf,

@@ -4,9 +4,9 @@
  */
 import { type BaseRequest, type LocatedBase, locateBase } from '../../engine/check/load/base/locate.ts'
 import { baseConfigFile, type Current, sourceBase } from '../../engine/check/load/base/revision.ts'
-import type { Base } from '../../engine/check/model/base.ts'
-import type { Config } from '../../engine/check/model/config.ts'
-import { type FileTree, isFile } from '../../engine/check/model/file-tree.ts'
+import type { Config } from '../../engine/check/model/applications/config.ts'
+import { type FileTree, isFile } from '../../engine/check/model/files/file-tree.ts'
+import type { Base } from '../../engine/check/model/results/base.ts'
 import { repositoryOf } from '../base/repository.ts'
 import { UsageError } from '../command.ts'
 import { printable } from '../printable.ts'

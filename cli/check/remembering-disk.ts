@@ -5,8 +5,8 @@
  */
 import { lstatSync, readdirSync } from 'node:fs'
 import { onceForEachPath } from '../../engine/check/load/files/read-gate.ts'
-import { type FileTree, isFile } from '../../engine/check/model/file-tree.ts'
-import { baseName, join, parentOf } from '../../engine/check/model/paths.ts'
+import { type FileTree, isFile } from '../../engine/check/model/files/file-tree.ts'
+import { baseName, join, parentOf } from '../../engine/check/model/files/paths.ts'
 import { isPlainPath } from '../../engine/kubectl/paths.ts'
 import { optimizationsEnabled, sizedCache } from '../../engine/std/cache.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'

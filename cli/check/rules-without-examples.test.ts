@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { catchInternalErrors } from '../../engine/check/load/files/internal-errors.ts'
 import { locateRemote } from '../../engine/check/load/files/remote-copies.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
-import { type Finding, findingText } from '../../engine/check/model/finding.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
+import { type Finding, findingText } from '../../engine/check/model/findings/finding.ts'
 
 function findingAfterFetch(state: 'not-found' | 'unavailable', message: string): Finding {
   const files = { ...memoryFiles({}), locate: () => ({ state, message }) }

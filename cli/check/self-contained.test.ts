@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { withTargetCluster } from '../../engine/check/run.ts'
 import { check as checkWithLibrary } from '../../engine/library/check.ts'

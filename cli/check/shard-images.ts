@@ -2,8 +2,8 @@
  * `--fetch-images` in a sharded check. All shards and `kubefold merge` need the same answers, and a registry may answer each differently.
  * They therefore ask no registry, and read what `kubefold fetch --fetch-images` stored.
  */
-import type { ImageFacts } from '../../engine/check/model/image-facts.ts'
-import { REMOTE_ROOT } from '../../engine/check/model/remote-source.ts'
+import type { ImageFacts } from '../../engine/check/model/applications/image-facts.ts'
+import { REMOTE_ROOT } from '../../engine/check/model/files/remote-source.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { imagesToFetch } from '../../engine/check/run.ts'
 import { type ParsedArgs, UsageError } from '../command.ts'

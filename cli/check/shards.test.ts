@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { PLACE } from '../../engine/check/model/fixtures.ts'
 import { withCircumstances } from '../../engine/check/report/results/circumstances.ts'
 import manifest from '../../package.json' with { type: 'json' }

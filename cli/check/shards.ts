@@ -5,10 +5,15 @@
  */
 
 import { decodeText } from '../../engine/check/load/files/text.ts'
-import type { Base } from '../../engine/check/model/base.ts'
 import { BATCH_IDS, type Batch, type Executor } from '../../engine/check/model/executor.ts'
-import type { FileTree } from '../../engine/check/model/file-tree.ts'
-import { isRemotePath, REMOTE_ROOT, type RemoteSource, sourceText } from '../../engine/check/model/remote-source.ts'
+import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
+import {
+  isRemotePath,
+  REMOTE_ROOT,
+  type RemoteSource,
+  sourceText,
+} from '../../engine/check/model/files/remote-source.ts'
+import type { Base } from '../../engine/check/model/results/base.ts'
 import { withReadListener } from '../../engine/check/queries/reads.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { UsageError } from '../command.ts'

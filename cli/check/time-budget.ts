@@ -10,10 +10,10 @@
 import { hasCounterexample } from '../../engine/check/checks/run-checks.ts'
 import { checkTimeBudgetRule } from '../../engine/check/findings/checks/check-time-budget.ts'
 import { createFinding } from '../../engine/check/findings/rule.ts'
-import type { CheckResult } from '../../engine/check/model/check-result.ts'
-import type { Finding } from '../../engine/check/model/finding.ts'
-import type { Report } from '../../engine/check/model/report.ts'
-import type { ValuesSearch } from '../../engine/check/model/values-result.ts'
+import type { Finding } from '../../engine/check/model/findings/finding.ts'
+import type { ValuesSearch } from '../../engine/check/model/findings/values-result.ts'
+import type { CheckResult } from '../../engine/check/model/results/check-result.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 
 const noteFor = ({ name, place, runs }: CheckResult, time: string, maxRuns: number): Finding =>
   createFinding(checkTimeBudgetRule, { place, object: `Check ${name}` }, { type: 'check-runs', runs, time, maxRuns })

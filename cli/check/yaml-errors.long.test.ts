@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readConfig } from '../../engine/check/config/read.ts'
 import { keysOnly } from '../../engine/check/load/secrets/keys-only.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { checkSources } from '../../engine/check/run.ts'
 import { diagnose } from '../../engine/diagnosis/diagnose.ts'

@@ -1,9 +1,9 @@
 /** Audits the cluster of a context. It reads only what the Checks turn out to need. */
 import { CRD_RESOURCE } from '../../engine/apiserver/resources.ts'
 import { type Judgements, loadAudit } from '../../engine/check/audit.ts'
-import { clusterNameOf } from '../../engine/check/model/cluster-snapshot.ts'
-import type { FileTree } from '../../engine/check/model/file-tree.ts'
-import type { Report } from '../../engine/check/model/report.ts'
+import { clusterNameOf } from '../../engine/check/model/applications/cluster-snapshot.ts'
+import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import type { Lookup } from '../../engine/etcd/coverage.ts'
 import type { ClusterClient } from './kubectl.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { snapshotText } from '../../engine/check/load/snapshot/file.ts'
-import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
+import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
 import { coverageOf } from '../../engine/check/report/results/coverage.ts'
 import { outcomeOf } from '../../engine/check/report/results/exit-code.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'

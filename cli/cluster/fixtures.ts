@@ -1,9 +1,9 @@
 /** A cluster that is a list of objects, for tests: a client that answers from it, and builders of live objects. */
 import { allServed, joinGroupVersion, kindOfObject } from '../../engine/api/schema-table.ts'
-import type { ClusterSnapshot } from '../../engine/check/model/cluster-snapshot.ts'
-import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
-import type { Report } from '../../engine/check/model/report.ts'
+import type { ClusterSnapshot } from '../../engine/check/model/applications/cluster-snapshot.ts'
+import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { checkSources, snapshotNeeds } from '../../engine/check/run.ts'
 import { type JsonObject, jsonAtPath, jsonListAt, jsonTextAt } from '../../engine/std/json-value.ts'

@@ -3,7 +3,7 @@
  *
  * Parses text from: kubectl
  */
-import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ReadFailure } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import type { JsonObject } from '../../engine/std/json-value.ts'
 import { UsageError } from '../command.ts'
 import { type Connection, type ConnectionChoice, openConnection } from './connection.ts'

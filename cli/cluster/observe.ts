@@ -2,7 +2,7 @@
 import type { Pod } from '../../engine/api/types.generated.ts'
 import { LOG_BYTES, LOG_LINES, logEnd } from '../../engine/check/load/observed/logs.ts'
 import { withoutSecrets } from '../../engine/check/load/observed/masked.ts'
-import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ReadFailure } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import { logKey } from '../../engine/cluster/observed/observation.ts'
 import { observedWorld } from '../../engine/cluster/observed/world.ts'
 import type { World } from '../../engine/cluster/world.ts'

@@ -1,6 +1,6 @@
 /** Connects to the cluster of a kubeconfig context, shows the progress while it is read, and then tells why requests have failed. */
 
-import { clusterNameOf } from '../../engine/check/model/cluster-snapshot.ts'
+import { clusterNameOf } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { deliverSignals } from '../disk/hold-signals.ts'
 import { errorText, printable } from '../printable.ts'

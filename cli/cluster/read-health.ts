@@ -1,7 +1,7 @@
 /** Asks the diagnosis what is failing in a real cluster now, among some of its objects. */
 import { allServed, resourceNameOf } from '../../engine/api/schema-table.ts'
-import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
-import type { LiveFailure, LiveHealth } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ObjectName } from '../../engine/check/model/applications/cluster-listing.ts'
+import type { LiveFailure, LiveHealth } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { type Chain, withDistinctRoots } from '../../engine/diagnosis/model/chain.ts'
 import { investigateObserved } from '../../engine/diagnosis/questions/observed.ts'

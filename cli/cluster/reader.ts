@@ -2,8 +2,8 @@
  * Lists and gets the objects of a real cluster. It sends only GET requests, each of them once, and answers from a wider list if it has one.
  * The objects are held as they arrived, with the values of Secrets. `snapshot-objects.ts` and `observation.ts` derive what may be kept or shown.
  */
-import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
-import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ObjectName } from '../../engine/check/model/applications/cluster-listing.ts'
+import type { ReadFailure } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import { isMap, type JsonObject, jsonListAt, jsonTextAt } from '../../engine/std/json-value.ts'
 import type { ClusterClient } from './kubectl.ts'
 import { pathOf, type Resource } from './resources.ts'

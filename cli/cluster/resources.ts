@@ -1,6 +1,6 @@
 /** Finds out which APIs a real cluster serves, and builds the paths of requests. A path takes nothing from a manifest but valid names. */
 import { allServed, joinGroupVersion, splitGroupVersion } from '../../engine/api/schema-table.ts'
-import type { ServedApi, UnreadItem } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ServedApi, UnreadItem } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import { type JsonValue, jsonAtPath, jsonListAt, jsonTextAt } from '../../engine/std/json-value.ts'
 import type { ClusterClient } from './kubectl.ts'
 

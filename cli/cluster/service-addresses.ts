@@ -1,7 +1,7 @@
 /** Reads the node ports and cluster IPs of all Services of a real cluster. Nothing else of a Service is kept, apart from its name. */
 import type { Service } from '../../engine/api/types.generated.ts'
 import { addressesOf } from '../../engine/check/load/snapshot/held-addresses.ts'
-import type { ClusterSnapshot } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ClusterSnapshot } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import { type ClusterReader, readFailureOf } from './reader.ts'
 import type { Discovery } from './resources.ts'
 

@@ -1,8 +1,8 @@
 /** Redacts the objects that a snapshot asks the reader for, and records what each answer proves. */
 import { type SecretEntry, secretDataIn } from '../../engine/check/load/secrets/secret-data.ts'
 import { redacted } from '../../engine/check/load/snapshot/redact.ts'
-import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
-import type { UnreadItem } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ObjectName } from '../../engine/check/model/applications/cluster-listing.ts'
+import type { UnreadItem } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import type { JsonObject } from '../../engine/std/json-value.ts'
 import { type ClusterReader, objectNameIn, type Reading, type Request } from './reader.ts'
 import { isNamespaceName, isObjectName, pathOf, type Resource } from './resources.ts'

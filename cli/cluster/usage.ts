@@ -7,7 +7,7 @@ import type { KubeObject } from '../../engine/api/object.ts'
 import { addAmounts } from '../../engine/api/quantity-strings.ts'
 import type { Node, Pod, ResourceQuota } from '../../engine/api/types.generated.ts'
 import { POD_TEMPLATE_HASH_LABEL } from '../../engine/api/well-known-names.ts'
-import type { ObjectName } from '../../engine/check/model/cluster-listing.ts'
+import type { ObjectName } from '../../engine/check/model/applications/cluster-listing.ts'
 import type {
   ClusterSnapshot,
   HeldHostPort,
@@ -15,7 +15,7 @@ import type {
   SnapshotNode,
   UnreadItem,
   WorkloadUsage,
-} from '../../engine/check/model/cluster-snapshot.ts'
+} from '../../engine/check/model/applications/cluster-snapshot.ts'
 import { isPodTerminal } from '../../engine/kinds/core/pod/pod-state.ts'
 import { matchesQuotaScopes, usageOf } from '../../engine/kinds/core/resourcequota/usage.ts'
 import { hostPorts } from '../../engine/scheduler/cache/pod-usage.ts'

@@ -13,7 +13,7 @@ import {
   statSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
-import type { FileInfo, FileTree } from '../../engine/check/model/file-tree.ts'
+import type { FileInfo, FileTree } from '../../engine/check/model/files/file-tree.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
 import { UsageError } from '../command.ts'
 

@@ -1,6 +1,6 @@
 /** Generates docs/rules.md from the registry of rules and their examples. */
 import { RISK_GROUP } from '../../engine/check/findings/risks/risk-rules.ts'
-import { isRiskRule } from '../../engine/check/model/risk-rule.ts'
+import { isRiskRule } from '../../engine/check/model/findings/risk-rule.ts'
 import { type RegisteredRule, RULES } from '../../engine/check/rules/registry.ts'
 import { RULE_GROUPS, type RuleGroup } from '../../engine/check/rules/rule-groups.ts'
 import type { StoredExample } from '../../scripts/build/rule-examples.js'

@@ -5,7 +5,7 @@ import { checkTimeBudgetRule } from '../../engine/check/findings/checks/check-ti
 import { invalidConfigRule } from '../../engine/check/findings/config/invalid-config.ts'
 import { staleBaselineRule } from '../../engine/check/findings/config/stale-baseline.ts'
 import { unusedIgnoreRule } from '../../engine/check/findings/config/unused-ignore.ts'
-import { isRiskRule } from '../../engine/check/model/risk-rule.ts'
+import { isRiskRule } from '../../engine/check/model/findings/risk-rule.ts'
 import type { RegisteredRule } from '../../engine/check/rules/registry.ts'
 import { ruleExamples } from '../../scripts/build/rule-examples.js'
 import { type ExampleBlock, exampleBlocks } from './example.ts'

@@ -4,8 +4,8 @@ import { checkNotRunRule } from '../../engine/check/findings/checks/check-not-ru
 import { checkTimeBudgetRule } from '../../engine/check/findings/checks/check-time-budget.ts'
 import { assumptionRule } from '../../engine/check/findings/cluster/assumption.ts'
 import type { Requirement } from '../../engine/check/findings/rule.ts'
-import { isRiskRule } from '../../engine/check/model/risk-rule.ts'
-import { isScenarioRule, scenarioOfRule } from '../../engine/check/model/scenario-rule.ts'
+import { isRiskRule } from '../../engine/check/model/findings/risk-rule.ts'
+import { isScenarioRule, scenarioOfRule } from '../../engine/check/model/findings/scenario-rule.ts'
 import type { RegisteredRule } from '../../engine/check/rules/registry.ts'
 
 const REQUIREMENTS: Readonly<Record<Requirement, string>> = {

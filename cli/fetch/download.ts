@@ -1,5 +1,5 @@
 /** Downloads a remote source with the fetcher for its type. */
-import type { RemoteSource, UrlSource } from '../../engine/check/model/remote-source.ts'
+import type { RemoteSource, UrlSource } from '../../engine/check/model/files/remote-source.ts'
 import { type Copy, sha256 } from './cache.ts'
 import { authOfUrl } from './connect.ts'
 import { unavailable } from './failure.ts'

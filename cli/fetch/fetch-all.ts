@@ -1,7 +1,7 @@
 /** Loads the input, downloads the remote sources that it asks for, and repeats, because a remote source can name others. */
 import { tmpdir } from 'node:os'
-import type { FileTree } from '../../engine/check/model/file-tree.ts'
-import { type RemoteSource, sourceText } from '../../engine/check/model/remote-source.ts'
+import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
+import { type RemoteSource, sourceText } from '../../engine/check/model/files/remote-source.ts'
 import { removeAbandoned } from '../disk/temporary.ts'
 import { type Copy, keyOf, readEntry, sizeOf, storeEntry } from './cache.ts'
 import type { Network } from './connect.ts'

@@ -4,7 +4,7 @@
  *
  * Submodules are fetched if Argo CD deploys from the repository, or if its Flux GitRepository sets `recurseSubmodules`.
  */
-import type { GitSource } from '../../engine/check/model/remote-source.ts'
+import type { GitSource } from '../../engine/check/model/files/remote-source.ts'
 import { type Copy, sizeOf } from './cache.ts'
 import { FetchFailure } from './failure.ts'
 import { type Git, runGit } from './git-process.ts'

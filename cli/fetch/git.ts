@@ -1,5 +1,5 @@
 /** Downloads one commit of a git repository. Its files are read from the object store: nothing is checked out. */
-import type { GitSource } from '../../engine/check/model/remote-source.ts'
+import type { GitSource } from '../../engine/check/model/files/remote-source.ts'
 import { withTemporaryFolder } from '../disk/temporary.ts'
 import type { Contents, Copy } from './cache.ts'
 import type { Network } from './connect.ts'

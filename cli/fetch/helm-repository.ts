@@ -1,5 +1,5 @@
 /** Downloads a chart from a Helm repository or an OCI registry. */
-import type { ChartSource } from '../../engine/check/model/remote-source.ts'
+import type { ChartSource } from '../../engine/check/model/files/remote-source.ts'
 import { unpackChart } from './archive.ts'
 import { type Copy, sha256 } from './cache.ts'
 import { helmLogin, helmRepositories } from './credentials.ts'

@@ -3,8 +3,13 @@
  * source becomes visible once `locate` has been called for it.
  */
 
-import type { FileInfo, FileTree } from '../../engine/check/model/file-tree.ts'
-import { isRemotePath, type Located, REMOTE_ROOT, type RemoteSource } from '../../engine/check/model/remote-source.ts'
+import type { FileInfo, FileTree } from '../../engine/check/model/files/file-tree.ts'
+import {
+  isRemotePath,
+  type Located,
+  REMOTE_ROOT,
+  type RemoteSource,
+} from '../../engine/check/model/files/remote-source.ts'
 import { cleanPath } from '../../engine/kubectl/paths.ts'
 import { isWithin } from '../../engine/std/paths.ts'
 import { type Absence, type Copy, formerKeyOf, keyOf, readEntry, sha256 } from './cache.ts'

@@ -1,7 +1,7 @@
 /** The guard, mirrors, proxies and the HTTP client. Only the servers that a test starts on loopback are connected to. */
 import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { sourceText } from '../../engine/check/model/remote-source.ts'
+import { sourceText } from '../../engine/check/model/files/remote-source.ts'
 import { ARCHIVE_END, fileMember } from '../../engine/std/ustar.ts'
 import { sha256 } from './cache.ts'
 import { basicAuth, proxyFor } from './connect.ts'

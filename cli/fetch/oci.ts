@@ -1,5 +1,5 @@
 /** Downloads Helm charts and other artifacts from an OCI registry. Every digest is verified. */
-import type { ChartSource, OciSource } from '../../engine/check/model/remote-source.ts'
+import type { ChartSource, OciSource } from '../../engine/check/model/files/remote-source.ts'
 import { compileRe2 } from '../../engine/lang/regexp/re2.ts'
 import { isGzip, unpack, unpackChart } from './archive.ts'
 import { type Copy, sha256 } from './cache.ts'

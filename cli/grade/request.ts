@@ -1,5 +1,5 @@
 /** Grades one item of a submission, which is a session or the repair of a promise. */
-import type { CheckSource } from '../../engine/check/model/run-plan.ts'
+import type { CheckSource } from '../../engine/check/model/runs/run-plan.ts'
 import { judgePromise } from '../../exercises/promises/judge.ts'
 import { gradeSession, type ReplayRequest, type Score } from './replay.ts'
 

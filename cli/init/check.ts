@@ -7,9 +7,9 @@ import { loadSources } from '../../engine/check/load/discovery/discover.ts'
 import { builtImageFinder } from '../../engine/check/load/files/built-images.ts'
 import { restrictedFiles, workTreeOf } from '../../engine/check/load/files/read-gate.ts'
 import { loadEnvironment } from '../../engine/check/load/revision.ts'
-import type { Application } from '../../engine/check/model/application.ts'
-import type { SourceConfig } from '../../engine/check/model/config.ts'
-import { isFolder } from '../../engine/check/model/file-tree.ts'
+import type { Application } from '../../engine/check/model/applications/application.ts'
+import type { SourceConfig } from '../../engine/check/model/applications/config.ts'
+import { isFolder } from '../../engine/check/model/files/file-tree.ts'
 import {
   checkNameFrom,
   rankApplications,

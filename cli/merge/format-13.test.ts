@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest'
+import {
+  awaitsAnswer,
+  guessesOf,
+  isSuggestion,
+  isUnconfirmed,
+  whyNotDeployed,
+} from '../../engine/check/model/findings/grade.ts'
 import { PLACE } from '../../engine/check/model/fixtures.ts'
-import { awaitsAnswer, guessesOf, isSuggestion, isUnconfirmed, whyNotDeployed } from '../../engine/check/model/grade.ts'
 import { withDoubtsForFlags } from './format-13.ts'
 
 const FINDING = { severity: 'warning', rule: 'missing-object', message: 'it is missing', place: PLACE }

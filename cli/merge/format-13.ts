@@ -2,7 +2,7 @@
  * Migrates the result of a shard of `kubefold check` to format 13, in which `doubts` take the place of four fields of a finding:
  * `isUnconfirmed`, `isSuggestion`, `guesses` and `notDeployed`. The severity stays as it is.
  */
-import type { Doubt } from '../../engine/check/model/doubt.ts'
+import type { Doubt } from '../../engine/check/model/findings/doubt.ts'
 import { isMap, type JsonObject } from '../../engine/std/json-value.ts'
 import { isFinding } from './format-5.ts'
 

@@ -2,7 +2,7 @@
  * Migrates the result of a shard of `kubefold check` to format 3, in which a skipped scenario carries its `gap`.
  * A finding's `diagnosis` needs no migration, because only the shard that made the finding reads it.
  */
-import type { Gap } from '../../engine/check/model/finding.ts'
+import type { Gap } from '../../engine/check/model/findings/finding.ts'
 import { isMap } from '../../engine/std/json-value.ts'
 import { getOwn } from '../../engine/std/own.ts'
 

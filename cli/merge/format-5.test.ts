@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Assumption } from '../../engine/check/model/assumption.ts'
-import type { Finding } from '../../engine/check/model/finding.ts'
+import type { Finding } from '../../engine/check/model/findings/finding.ts'
+import type { Assumption } from '../../engine/check/model/objects/assumption.ts'
 import { groupedByCause } from '../../engine/check/report/wording/causes.ts'
 import { shardsIn } from './shard-file.ts'
 

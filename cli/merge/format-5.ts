@@ -3,7 +3,7 @@
  * `rule`. Earlier formats had `lint`, names such as `scenario/drain`, and `diagnosis`. They lacked the `foldPattern` of an API warning and
  * the `type` of an assumption, which are derived here from the text that those formats had.
  */
-import type { AssumptionType } from '../../engine/check/model/assumption.ts'
+import type { AssumptionType } from '../../engine/check/model/objects/assumption.ts'
 import { isMap, type JsonObject } from '../../engine/std/json-value.ts'
 import { getOwn } from '../../engine/std/own.ts'
 

@@ -5,9 +5,9 @@
  */
 
 import { getHeapSpaceStatistics } from 'node:v8'
-import type { ClusterSnapshot } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ClusterSnapshot } from '../../engine/check/model/applications/cluster-snapshot.ts'
+import type { ImageFacts } from '../../engine/check/model/applications/image-facts.ts'
 import { BATCH_IDS, type Batch, type Executor, IN_ORDER } from '../../engine/check/model/executor.ts'
-import type { ImageFacts } from '../../engine/check/model/image-facts.ts'
 import type { Millis } from '../../engine/std/time.ts'
 import { collectGarbageSooner } from '../tune-v8.ts'
 import { type Claims, canShare, claimedCount, close, newClaims, reach } from './claims.ts'

@@ -5,9 +5,9 @@
  */
 
 import { isMainThread, type MessagePort, workerData } from 'node:worker_threads'
-import type { ClusterSnapshot } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ClusterSnapshot } from '../../engine/check/model/applications/cluster-snapshot.ts'
+import type { ImageFacts } from '../../engine/check/model/applications/image-facts.ts'
 import type { Batch, Executor } from '../../engine/check/model/executor.ts'
-import type { ImageFacts } from '../../engine/check/model/image-facts.ts'
 import { type Claims, isClosed } from './claims.ts'
 import { type Lanes, queueOf } from './queue.ts'
 

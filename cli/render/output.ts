@@ -1,7 +1,7 @@
 /** The two forms of the output of `kubefold render`: a YAML stream, and a folder with one for each application. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { isFolder } from '../../engine/check/model/file-tree.ts'
+import { isFolder } from '../../engine/check/model/files/file-tree.ts'
 import type { ApplicationObjects, RenderChoices } from '../../engine/check/render.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { formatYaml } from '../../engine/std/yaml.ts'

@@ -1,6 +1,6 @@
 /** The flags of `kubefold risks`, and how their values are read. */
 
-import { HARM_TYPES } from '../../engine/check/model/risk-report.ts'
+import { HARM_TYPES } from '../../engine/check/model/risks/risk-report.ts'
 import { parseThreshold, THRESHOLD_SYNTAX, type Threshold } from '../../engine/check/report/risks/verdict.ts'
 import { CHECK_FLAGS, FLAGS_SHARED_WITH_RISKS } from '../check/flags.ts'
 import { type Flag, type ParsedArgs, parseFlags, UsageError } from '../command.ts'

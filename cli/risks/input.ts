@@ -1,8 +1,8 @@
 /** Opens the input of `kubefold risks`, and runs the search on it with progress on standard error. */
 
 import { IN_ORDER } from '../../engine/check/model/executor.ts'
-import type { FileTree } from '../../engine/check/model/file-tree.ts'
-import type { Risk } from '../../engine/check/model/risk-report.ts'
+import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
+import type { Risk } from '../../engine/check/model/risks/risk-report.ts'
 import { riskSentence } from '../../engine/check/report/risks/wording.ts'
 import { type AllRisks, findAllRisks, type RiskOptions } from '../../engine/check/risks/find-risks.ts'
 import { loadRiskChange } from '../../engine/check/risks/load-change.ts'

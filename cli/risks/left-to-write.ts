@@ -1,6 +1,6 @@
 /** Says what `kubefold risks --fix` leaves for the user to write. */
 import { mergePatchLines } from '../../engine/check/fixes/patch/merge-patch.ts'
-import type { Risk, RiskInstance, RiskReport } from '../../engine/check/model/risk-report.ts'
+import type { Risk, RiskInstance, RiskReport } from '../../engine/check/model/risks/risk-report.ts'
 import { adviceOf, isFixWritable, lineText, ruleText } from '../../engine/check/report/risks/wording.ts'
 import type { ExaminedRisks } from '../../engine/check/risks/find-risks.ts'
 

@@ -1,6 +1,6 @@
 /** Chooses the one step that ends the report of `kubefold risks`. It leads to a Check. */
 
-import { hasOneTestedApplication } from '../../engine/check/model/risk-run.ts'
+import { hasOneTestedApplication } from '../../engine/check/model/risks/risk-run.ts'
 import { firstCheckStep } from '../../engine/check/report/risks/run-text.ts'
 import { shownRisksOf } from '../../engine/check/report/risks/wording.ts'
 import type { AllRisks } from '../../engine/check/risks/find-risks.ts'

@@ -1,5 +1,5 @@
 /** The output of `kubefold why --format json`. docs/diagnose.md describes it. */
-import type { ReadFailure } from '../../engine/check/model/cluster-snapshot.ts'
+import type { ReadFailure } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { type Chain, rootOf } from '../../engine/diagnosis/model/chain.ts'
 import { type ObservedFindings, verdictOf } from '../../engine/diagnosis/questions/observed.ts'

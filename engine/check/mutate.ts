@@ -7,8 +7,8 @@ import { isAboutUnreadDocument } from './load/discovery/unread-own-documents.ts'
 import { secretsOfInput } from './load/input-secrets.ts'
 import { loadRevision } from './load/revision.ts'
 import { IN_ORDER } from './model/executor.ts'
-import type { FileTree } from './model/file-tree.ts'
-import { placeText } from './model/finding.ts'
+import type { FileTree } from './model/files/file-tree.ts'
+import { placeText } from './model/findings/finding.ts'
 import { checkFlagsOf, type RunOptions, revisionOptionsOf } from './options.ts'
 
 /** For another Kubernetes version, pass `options` through `resolvedOptions` first. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../parts/index.ts'
-import { DEFAULT_CONFIG } from './model/config.ts'
+import { DEFAULT_CONFIG } from './model/applications/config.ts'
 import { acceptOptionsOf, checkFlagsOf, revisionOptionsOf, scenariosToRun } from './options.ts'
 
 const OPTIONS = { paths: ['.'], exclude: [], config: DEFAULT_CONFIG }

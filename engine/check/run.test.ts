@@ -4,8 +4,8 @@ import { checkFiles } from '../../tests/helpers/check-files.ts'
 import { deployment } from '../../tests/helpers/check-fixtures.ts'
 import { check } from '../library/check.ts'
 import { checkYaml, configMapYaml, HOLDS } from './checks/fixtures.ts'
-import { DEFAULT_CONFIG } from './model/config.ts'
-import { memoryFiles } from './model/file-tree.ts'
+import { DEFAULT_CONFIG } from './model/applications/config.ts'
+import { memoryFiles } from './model/files/file-tree.ts'
 import { checkSources } from './run.ts'
 
 const APP = { 'app.yaml': configMapYaml('a') }

@@ -1,7 +1,7 @@
 /** The controllers that a Check can name: those that come with kubefold, and those that the user has passed. */
 
-import { DEFAULT_CONFIG } from '../check/model/config.ts'
-import type { CheckControllers, Environment } from '../check/model/environment.ts'
+import { DEFAULT_CONFIG } from '../check/model/applications/config.ts'
+import type { CheckControllers, Environment } from '../check/model/applications/environment.ts'
 import { fail } from './arguments.ts'
 import { defineController } from './controller/define.ts'
 import { withControllers } from './controller/install.ts'

@@ -2,7 +2,7 @@
 
 import { MAX_RUNS } from '../check/checks/file/max-runs.ts'
 import { DEFAULT_PAGE } from '../check/checks/link.ts'
-import { FAIL_ON_LEVELS } from '../check/model/report.ts'
+import { FAIL_ON_LEVELS } from '../check/model/results/report.ts'
 import { requestedRules } from '../check/report/results/advice.ts'
 import { exitCodeOf, withVerdict } from '../check/report/results/exit-code.ts'
 import { reportJson } from '../check/report/results/json.ts'

@@ -1,5 +1,5 @@
 /** A Config as it is written in code. The types are spelled out so that the declarations do not depend on zod. */
-import type { ScenarioName } from '../check/model/scenario-result.ts'
+import type { ScenarioName } from '../check/model/runs/scenario-result.ts'
 
 /** A Kubernetes quantity: `2`, `'500m'` or `'16Gi'`. */
 type Quantity = number | string

@@ -1,8 +1,8 @@
 /** Reads a Config, or options that have the shape of its fields, and throws if it is invalid. */
 
 import { type ReadConfigOptions, readConfig } from '../check/config/read.ts'
-import type { Config } from '../check/model/config.ts'
-import { findingText } from '../check/model/finding.ts'
+import type { Config } from '../check/model/applications/config.ts'
+import { findingText } from '../check/model/findings/finding.ts'
 import { fail } from './arguments.ts'
 
 export function configOf(call: string, input: string | object, path = 'config', options?: ReadConfigOptions): Config {

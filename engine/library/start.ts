@@ -2,7 +2,7 @@
 
 import { autoscalerFacts } from '../check/deploy/setup/autoscaling.ts'
 import { machinesOf, withKnownSize } from '../check/deploy/setup/nodes.ts'
-import type { NodePool } from '../check/model/config.ts'
+import type { NodePool } from '../check/model/applications/config.ts'
 import { imageSettingsOf } from '../cluster/configure-images.ts'
 import { MAX_NODES } from '../cluster/max-nodes.ts'
 import { ADD_ON_NAMES } from '../cluster/presets/add-ons.ts'

@@ -2,9 +2,9 @@
 
 import { sourceOptionsOf } from '../../engine/check/checks/playback/source.ts'
 import { runCheck } from '../../engine/check/checks/run-check.ts'
-import { verdictWithCondition } from '../../engine/check/model/check-result.ts'
-import { type Finding, headline } from '../../engine/check/model/finding.ts'
-import type { CheckSource } from '../../engine/check/model/run-plan.ts'
+import { type Finding, headline } from '../../engine/check/model/findings/finding.ts'
+import { verdictWithCondition } from '../../engine/check/model/results/check-result.ts'
+import type { CheckSource } from '../../engine/check/model/runs/run-plan.ts'
 import { bundledEnvironment } from '../../engine/library/check-controllers.ts'
 import { type PromiseVerdict, promiseVerdictOf } from './task.ts'
 

@@ -2,9 +2,9 @@
  * A promise is a Check whose manifests break it, and which a learner attacks and then repairs. This is what the page and
  * `kubefold grade` know of one. The module has no dependency on the simulation.
  */
-import type { CheckResult } from '../../engine/check/model/check-result.ts'
-import type { Sentence } from '../../engine/check/model/recorded-run.ts'
-import type { CheckSource } from '../../engine/check/model/run-plan.ts'
+import type { CheckResult } from '../../engine/check/model/results/check-result.ts'
+import type { Sentence } from '../../engine/check/model/runs/recorded-run.ts'
+import type { CheckSource } from '../../engine/check/model/runs/run-plan.ts'
 import type { FaultKind } from '../../engine/search/faults/definitions.ts'
 import { getOwn } from '../../engine/std/own.ts'
 import type { Millis } from '../../engine/std/time.ts'

@@ -1,6 +1,6 @@
 /** Share links: the user's actions or a run of a Check, compressed into the URL fragment, which is never sent to a server. */
 
-import type { RunLink } from '#engine/check/model/run-link.ts'
+import type { RunLink } from '#engine/check/model/runs/run-link.ts'
 import type { ReplayRecording } from '#engine/cluster/history.ts'
 import type { LinkRefusal } from './unpack-link.ts'
 

@@ -5,8 +5,8 @@ import { withoutChecks } from '../../engine/check/checks/inputs/inputs.ts'
 import { runCheck } from '../../engine/check/checks/run-check.ts'
 import type { Scheduling } from '../../engine/check/checks/search/task.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
-import type { CheckResult } from '../../engine/check/model/check-result.ts'
 import type { Executor } from '../../engine/check/model/executor.ts'
+import type { CheckResult } from '../../engine/check/model/results/check-result.ts'
 import { sum } from '../../engine/std/lists.ts'
 
 const SAMPLE_SEED = 1

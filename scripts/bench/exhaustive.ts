@@ -16,7 +16,7 @@
  * exhaustive`, and loses its limit of `runs`. The others only run their steps under up to four seeds. The time of a
  * broken Check includes shrinking.
  */
-import type { CheckResult } from '../../engine/check/model/check-result.ts'
+import type { CheckResult } from '../../engine/check/model/results/check-result.ts'
 import { type Bound, exhaustiveCheck, exhaustiveManifests } from '../../tests/bench/exhaustive.ts'
 import { exhaustiveGalleryCheck, galleryCases } from '../../tests/exhaustive/gallery-checks.ts'
 import { cpuSeconds, inputFile, installedCommand, timedRun } from './check.ts'

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
-import { minorVersionIn } from '../../engine/check/model/gitops-version.ts'
+import { minorVersionIn } from '../../engine/check/model/versions/gitops-version.ts'
 import { isMap, type JsonObject, jsonListAt, jsonMapAt, jsonTextAt } from '../../engine/std/json-value.ts'
 import { downloadModule } from './versions/modules.ts'
 

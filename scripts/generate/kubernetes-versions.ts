@@ -1,6 +1,6 @@
 /** Writes engine/check/knowledge/kubernetes-versions.generated.json from the Go modules of each Kubernetes release. It needs `go`, to download them. */
 import { writeFileSync } from 'node:fs'
-import { NEWEST_MINOR, OLDEST_MINOR } from '../../engine/check/model/kubernetes-version.ts'
+import { NEWEST_MINOR, OLDEST_MINOR } from '../../engine/check/model/versions/kubernetes-version.ts'
 import { downloadReleases, RELEASES } from './versions/modules.ts'
 import { readRelease } from './versions/release.ts'
 import { tableOf } from './versions/table.ts'

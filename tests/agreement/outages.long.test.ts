@@ -1,6 +1,6 @@
 /** `kubefold risks`, a scenario and the Check that `risks` saves name the same cause, object and field for one weakness. */
 import { expect, test } from 'vitest'
-import type { NamedCause } from '../../engine/check/model/finding.ts'
+import type { NamedCause } from '../../engine/check/model/findings/finding.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import type { ExperimentFamily } from '../../engine/check/risks/experiment/experiment.ts'
 import { drains, nodeUpgrades } from '../../engine/check/risks/operations/drains.ts'

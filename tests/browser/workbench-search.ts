@@ -1,6 +1,6 @@
 /** Opens given files on the page /checks/, for the tests and benchmarks of searches. */
 import type { Page } from 'playwright-core'
-import type { CheckSource } from '../../engine/check/model/run-plan.ts'
+import type { CheckSource } from '../../engine/check/model/runs/run-plan.ts'
 
 export const SEARCH_BUTTON = '.workbench-bar .main'
 

@@ -1,6 +1,6 @@
 /** An admission webhook whose Pods are unreachable follows its failurePolicy in Checks, scenarios and upgrades. */
 import { describe, expect, test } from 'vitest'
-import type { Report } from '../../engine/check/model/report.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { reportJson } from '../../engine/check/report/results/json.ts'
 import { type History, openShared, type ReplayRecording, readShared } from '../../engine/cluster/history.ts'

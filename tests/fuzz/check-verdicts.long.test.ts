@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect } from 'vitest'
 import { runChecks } from '../../engine/check/checks/run-checks.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import '../../engine/parts/index.ts'
 import { fuzz } from './fuzz.ts'
 

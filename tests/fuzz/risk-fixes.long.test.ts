@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stringify } from 'yaml'
-import type { RiskReport } from '../../engine/check/model/risk-report.ts'
+import type { RiskReport } from '../../engine/check/model/risks/risk-report.ts'
 import { simultaneousDrains } from '../../engine/check/risks/operations/drains.ts'
 import { rollouts } from '../../engine/check/risks/operations/rollouts.ts'
 import { fixRisksIn } from '../risks/fix-fixtures.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { deploy } from '../../engine/check/deploy/cluster/deploy.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
-import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
+import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { openShared, type ReplayRecording, readShared } from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'

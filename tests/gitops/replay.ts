@@ -5,7 +5,7 @@ import { parse } from 'yaml'
 import { check } from '../../cli/check.ts'
 import { serve, temporaryFolder } from '../../cli/fetch/test-servers.ts'
 import { render } from '../../cli/render.ts'
-import type { ObjectChange } from '../../engine/check/model/change-result.ts'
+import type { ObjectChange } from '../../engine/check/model/results/change-result.ts'
 import type { JsonObject } from '../../engine/std/json-value.ts'
 import {
   allReady,

@@ -2,8 +2,8 @@
 
 import type { ApplicationOptions } from '../../engine/check/deploy/cluster/installation.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
-import { type Config, DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
-import type { ApplicationResult } from '../../engine/check/model/report.ts'
+import { type Config, DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
+import type { ApplicationResult } from '../../engine/check/model/results/report.ts'
 import { checkApplication } from '../../engine/check/plain-check/application.ts'
 import '../../engine/parts/index.ts'
 

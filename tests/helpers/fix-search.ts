@@ -3,7 +3,7 @@ import { optionsOf, check as subcommand } from '../../cli/check.ts'
 import { parseFlags } from '../../cli/command.ts'
 import { withChangedFiles } from '../../engine/check/fixes/patch/draft.ts'
 import { findFixes } from '../../engine/check/fixes/search/find-fixes.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { outcomeOf } from '../../engine/check/report/results/exit-code.ts'
 import { checkSources, resolvedOptions } from '../../engine/check/run.ts'
 

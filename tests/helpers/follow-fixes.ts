@@ -5,9 +5,9 @@
  */
 import { expect } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import type { Finding } from '../../engine/check/model/finding.ts'
-import { LEVELS, levelOf } from '../../engine/check/model/finding-level.ts'
-import { kindInTitle } from '../../engine/check/model/identity.ts'
+import type { Finding } from '../../engine/check/model/findings/finding.ts'
+import { LEVELS, levelOf } from '../../engine/check/model/findings/finding-level.ts'
+import { kindInTitle } from '../../engine/check/model/objects/identity.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { checkFiles } from './check-files.ts'
 

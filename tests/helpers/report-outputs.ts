@@ -2,9 +2,9 @@
 import '../../engine/parts/index.ts'
 import { reportFiles } from '../../cli/check/report/files.ts'
 import { reportText } from '../../cli/check/report/text.ts'
-import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
+import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
 import { IN_ORDER } from '../../engine/check/model/executor.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { renderSources } from '../../engine/check/render.ts'
 import { checkSources } from '../../engine/check/run.ts'
 

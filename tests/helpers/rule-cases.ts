@@ -4,8 +4,8 @@
  */
 
 import { expect, test } from 'vitest'
-import { type Finding, findingText } from '../../engine/check/model/finding.ts'
-import { isUnconfirmed } from '../../engine/check/model/grade.ts'
+import { type Finding, findingText } from '../../engine/check/model/findings/finding.ts'
+import { isUnconfirmed } from '../../engine/check/model/findings/grade.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { checkFiles } from './check-files.ts'
 import { expectFixesToHelp } from './follow-fixes.ts'

@@ -2,9 +2,9 @@
  * Tests a rule of the checker with a table of inputs. Each row has the objects to check and the findings to expect, which is none for a near
  * miss. The wording of all rows is pinned in one file beside the test, which `--update` writes.
  */
-import type { ToolName } from '../../engine/check/model/delivery.ts'
-import { type Finding, findingText } from '../../engine/check/model/finding.ts'
-import type { Report } from '../../engine/check/model/report.ts'
+import type { ToolName } from '../../engine/check/model/applications/delivery.ts'
+import { type Finding, findingText } from '../../engine/check/model/findings/finding.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { formatYaml } from '../../engine/std/yaml.ts'
 import { checkFiles } from './check-files.ts'

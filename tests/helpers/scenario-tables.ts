@@ -1,8 +1,8 @@
 /** What the tables of the scenarios' rules share: a workload that passes every scenario, and the outcomes that are pinned with the findings. */
 import { scenarioCoverageLines } from '../../engine/check/findings/scenarios/coverage-text.ts'
-import type { Report } from '../../engine/check/model/report.ts'
-import type { ScenarioResult, WorkloadOutcome } from '../../engine/check/model/scenario-result.ts'
-import { durationText } from '../../engine/check/model/simulated-time.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
+import type { ScenarioResult, WorkloadOutcome } from '../../engine/check/model/runs/scenario-result.ts'
+import { durationText } from '../../engine/check/model/runs/simulated-time.ts'
 import { deployment, type Fields, type WorkloadShape } from '../../engine/check/rules/fixtures.ts'
 import type { RuleInput, RuleTable } from './rule-tables.ts'
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { runCheck } from '../../engine/check/checks/run-check.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
-import { findingText } from '../../engine/check/model/finding.ts'
+import { findingText } from '../../engine/check/model/findings/finding.ts'
 import '../../engine/parts/index.ts'
 import { edited } from './steps.ts'
 

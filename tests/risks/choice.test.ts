@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
 import { loadRevision } from '../../engine/check/load/revision.ts'
-import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { applicationLabel, groupApplications, namedGroup } from '../../engine/check/risks/choose.ts'
 import { deployment } from '../helpers/check-fixtures.ts'
 

@@ -2,7 +2,7 @@
 import { check, optionsOf } from '../../cli/check.ts'
 import { parseFlags } from '../../cli/command.ts'
 import { findRiskFixes } from '../../engine/check/fixes/search/fix-risks.ts'
-import { memoryFiles } from '../../engine/check/model/file-tree.ts'
+import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { findRisks, type RiskOptions } from '../../engine/check/risks/find-risks.ts'
 
 export async function fixRisksIn(files: Readonly<Record<string, string>>, more: Partial<RiskOptions>, path = '.') {

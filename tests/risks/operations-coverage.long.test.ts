@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { OPERATION_NAMES } from '../../engine/check/model/risk-operations.ts'
+import { OPERATION_NAMES } from '../../engine/check/model/risks/risk-operations.ts'
 import { badReleases } from '../../engine/check/risks/operations/bad-releases.ts'
 import { simultaneousDrains } from '../../engine/check/risks/operations/drains.ts'
 import {

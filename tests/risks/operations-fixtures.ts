@@ -1,6 +1,6 @@
 /** Builds the small applications on which the tests of operations search for risks. */
 
-import type { Risk } from '../../engine/check/model/risk-report.ts'
+import type { Risk } from '../../engine/check/model/risks/risk-report.ts'
 import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
 
 interface Settings {

@@ -1,8 +1,8 @@
 /** How harms are compared, and how a large application is split. */
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../engine/check/model/config.ts'
+import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
 import { aManifest, aWorkload } from '../../engine/check/model/fixtures.ts'
-import { titleOf } from '../../engine/check/model/identity.ts'
+import { titleOf } from '../../engine/check/model/objects/identity.ts'
 import { partsOf } from '../../engine/check/risks/parts.ts'
 import { isClearlySmaller } from '../../engine/check/risks/run/harm.ts'
 

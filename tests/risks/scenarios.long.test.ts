@@ -1,7 +1,7 @@
 /** `kubefold risks` never calls survived what a scenario of `kubefold check` fails. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { OperationName } from '../../engine/check/model/risk-operations.ts'
+import type { OperationName } from '../../engine/check/model/risks/risk-operations.ts'
 import { checkFiles } from '../helpers/check-files.ts'
 import { risksIn } from './fixtures.ts'
 import { budget, deployment, filesOf, object, SERVER, service } from './operations-fixtures.ts'

@@ -1,6 +1,6 @@
 /** Tiny manifests for the tests of the experiments about state. */
 
-import type { Risk } from '../../engine/check/model/risk-report.ts'
+import type { Risk } from '../../engine/check/model/risks/risk-report.ts'
 import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
 import { STATE_FAMILIES } from '../../engine/check/risks/state/experiments.ts'
 import { risksIn } from './fixtures.ts'

@@ -1,7 +1,7 @@
 /** Tiny applications for the questions of `kubefold risks`, and a test of the answers that it offers. */
 
 import { expect } from 'vitest'
-import type { Risk } from '../../engine/check/model/risk-report.ts'
+import type { Risk } from '../../engine/check/model/risks/risk-report.ts'
 import type { ExperimentFamily } from '../../engine/check/risks/experiment/experiment.ts'
 import type { FoundRisks } from '../../engine/check/risks/search-risks.ts'
 import { connectionLimits } from '../../engine/check/risks/unknowns/connection-limit.ts'

@@ -1,6 +1,6 @@
 /** The verdict follows what was measured: with or without traffic, and whether or not a cause is known. */
 import { expect, test } from 'vitest'
-import type { OperationName } from '../../engine/check/model/risk-operations.ts'
+import type { OperationName } from '../../engine/check/model/risks/risk-operations.ts'
 import { risksText } from '../../engine/check/report/risks/text.ts'
 import type { Experiment, ExperimentFamily } from '../../engine/check/risks/experiment/experiment.ts'
 import { drains, nodeUpgrades } from '../../engine/check/risks/operations/drains.ts'

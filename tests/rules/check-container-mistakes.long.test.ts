@@ -1,7 +1,7 @@
 /** What `kubefold check` reports for loopback listeners, hidden volumes, low memory limits and Windows line endings. */
 
 import { expect, test } from 'vitest'
-import { isUnconfirmed } from '../../engine/check/model/grade.ts'
+import { isUnconfirmed } from '../../engine/check/model/findings/grade.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { configMap, container, deployment, type Fields, service } from '../../engine/check/rules/fixtures.ts'
 import { checkFiles } from '../helpers/check-files.ts'

@@ -1,6 +1,6 @@
 /** Autoscaled node pools and node upgrades in `kubefold check`. */
 import { describe, expect, test } from 'vitest'
-import type { Report } from '../../engine/check/model/report.ts'
+import type { Report } from '../../engine/check/model/results/report.ts'
 import { checkFiles, findingsText } from '../helpers/check-files.ts'
 
 interface Web {

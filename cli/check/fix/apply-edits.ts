@@ -1,6 +1,6 @@
 /** The way from the safety gate to the disk, which every `--fix` takes: it asks about second replicas, and writes. */
 import type { SafeEdits } from '../../../engine/check/fixes/search/safety-gate.ts'
-import type { FileTree } from '../../../engine/check/model/file-tree.ts'
+import type { FileTree } from '../../../engine/check/model/files/file-tree.ts'
 import { editablePathsOf, type RunOptions } from '../../../engine/check/options.ts'
 import type { ParsedArgs } from '../../command.ts'
 import { printable } from '../../printable.ts'

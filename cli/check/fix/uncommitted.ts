@@ -1,6 +1,6 @@
 /** Finds out whether git could restore a file after it has been overwritten. */
 import { toPlatformPath, workTreeOf } from '../../../engine/check/load/files/read-gate.ts'
-import { relative } from '../../../engine/check/model/paths.ts'
+import { relative } from '../../../engine/check/model/files/paths.ts'
 import { gitWithoutDrivers, recordsOf } from '../../base/git.ts'
 import { UsageError } from '../../command.ts'
 import { diskFiles } from '../../disk/files.ts'

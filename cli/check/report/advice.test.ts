@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type IntendedObject, missingObjectRule } from '../../../engine/check/findings/cluster/missing-object.ts'
 import { createFinding } from '../../../engine/check/findings/rule.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { withAdviceApart } from '../../../engine/check/report/wording/advice.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { marksOf } from './html/graph.ts'

@@ -1,6 +1,6 @@
 /** All formats state the same counts, put the same things first, and name what was not checked. */
 import { expect, test } from 'vitest'
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
+import type { ApplicationResult, Report } from '../../../engine/check/model/results/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { annotations } from './github.ts'
 import { html } from './html/page.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { locateRemote } from '../../../engine/check/load/files/remote-copies.ts'
-import { memoryFiles } from '../../../engine/check/model/file-tree.ts'
+import { memoryFiles } from '../../../engine/check/model/files/file-tree.ts'
 import { causesOf, reachText } from '../../../engine/check/report/wording/causes.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { reportText } from './text.ts'

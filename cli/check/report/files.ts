@@ -1,5 +1,5 @@
 /** The files of `--report`. The extension of each selects its format. */
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import type { AdviceOptions } from '../../../engine/check/report/wording/advice.ts'
 import type { ReadSource } from '../../../engine/check/report/wording/source-lines.ts'

@@ -1,10 +1,10 @@
 /** Workflow commands that make GitHub Actions show findings next to the code. */
 
 import { heldTrafficLines } from '../../../engine/check/findings/checks/traffic-results.ts'
-import type { CheckResult } from '../../../engine/check/model/check-result.ts'
-import type { Finding, Place } from '../../../engine/check/model/finding.ts'
-import { type Level, levelOf } from '../../../engine/check/model/finding-level.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Finding, Place } from '../../../engine/check/model/findings/finding.ts'
+import { type Level, levelOf } from '../../../engine/check/model/findings/finding-level.ts'
+import type { CheckResult } from '../../../engine/check/model/results/check-result.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { outcomeOf } from '../../../engine/check/report/results/exit-code.ts'
 import type { ReportedFinding } from '../../../engine/check/report/results/findings.ts'
 import { lineKey, rankedFindings } from '../../../engine/check/report/wording/causes.ts'

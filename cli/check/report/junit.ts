@@ -10,12 +10,17 @@ import { faultCoverageLines } from '../../../engine/check/findings/checks/fault-
 import { limitFailureLines, limitLines } from '../../../engine/check/findings/checks/limit-text.ts'
 import { heldTrafficLines } from '../../../engine/check/findings/checks/traffic-results.ts'
 import { scenarioCoverageLines } from '../../../engine/check/findings/scenarios/coverage-text.ts'
-import type { CheckResult, ExpectationResult } from '../../../engine/check/model/check-result.ts'
-import { verdictWithCondition } from '../../../engine/check/model/check-result.ts'
-import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
-import { findingKey, levelOf } from '../../../engine/check/model/finding-level.ts'
-import type { ApplicationResult, FailureThreshold, ObjectResult, Report } from '../../../engine/check/model/report.ts'
-import { scenarioRuleName } from '../../../engine/check/model/scenario-rule.ts'
+import { type Finding, placeText } from '../../../engine/check/model/findings/finding.ts'
+import { findingKey, levelOf } from '../../../engine/check/model/findings/finding-level.ts'
+import { scenarioRuleName } from '../../../engine/check/model/findings/scenario-rule.ts'
+import type { CheckResult, ExpectationResult } from '../../../engine/check/model/results/check-result.ts'
+import { verdictWithCondition } from '../../../engine/check/model/results/check-result.ts'
+import type {
+  ApplicationResult,
+  FailureThreshold,
+  ObjectResult,
+  Report,
+} from '../../../engine/check/model/results/report.ts'
 import { isGapNote } from '../../../engine/check/report/results/coverage.ts'
 import { isFailingWarning, runVerdictOf } from '../../../engine/check/report/results/exit-code.ts'
 import { uniqueNames } from '../../../engine/check/report/results/findings.ts'

@@ -1,6 +1,6 @@
 /** Formats the verified fixes as Markdown. */
-import type { Fix } from '../../../engine/check/model/fix-result.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Fix } from '../../../engine/check/model/results/fix-result.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import {
   type FixItem,
   fixTitle,

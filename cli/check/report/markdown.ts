@@ -7,16 +7,16 @@ import { faultCoverageLines } from '../../../engine/check/findings/checks/fault-
 import { limitFailureLines, limitLines } from '../../../engine/check/findings/checks/limit-text.ts'
 import { heldTrafficLines } from '../../../engine/check/findings/checks/traffic-results.ts'
 import { scenarioCoverageLines } from '../../../engine/check/findings/scenarios/coverage-text.ts'
+import { type Finding, placeText } from '../../../engine/check/model/findings/finding.ts'
+import { levelOf } from '../../../engine/check/model/findings/finding-level.ts'
 import {
   type CheckResult,
   type ExpectationResult,
   runCountText,
   verdictDetailLines,
   verdictWithCondition,
-} from '../../../engine/check/model/check-result.ts'
-import { type Finding, placeText } from '../../../engine/check/model/finding.ts'
-import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import type { ApplicationResult, Report } from '../../../engine/check/model/report.ts'
+} from '../../../engine/check/model/results/check-result.ts'
+import type { ApplicationResult, Report } from '../../../engine/check/model/results/report.ts'
 import { countsOf } from '../../../engine/check/report/results/counts.ts'
 import { byImportance, environmentsByImportance } from '../../../engine/check/report/results/importance.ts'
 import { answerLines, questionLine, reasonText } from '../../../engine/check/report/results/question-wording.ts'

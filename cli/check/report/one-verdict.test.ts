@@ -1,7 +1,7 @@
 /** A format for people sets some findings aside. That must not change the outcome that it states. */
 import { expect, test } from 'vitest'
+import { withDoubts } from '../../../engine/check/model/findings/grade.ts'
 import { aFinding, aReport } from '../../../engine/check/model/fixtures.ts'
-import { withDoubts } from '../../../engine/check/model/grade.ts'
 import { exitCodeOf, withVerdict } from '../../../engine/check/report/results/exit-code.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { html } from './html/page.ts'

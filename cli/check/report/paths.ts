@@ -5,7 +5,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { startOf } from '../../../engine/check/load/files/positions.ts'
-import { type Finding, type Place, placeText } from '../../../engine/check/model/finding.ts'
+import { type Finding, type Place, placeText } from '../../../engine/check/model/findings/finding.ts'
 
 const leavesFolder = (relativePath: string): boolean => relativePath.split(sep)[0] === '..' || isAbsolute(relativePath)
 

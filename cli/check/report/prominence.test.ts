@@ -1,7 +1,7 @@
 /** Which warnings are shown in full, which take one line, and which look-alikes are no findings. */
 
 import { expect, test } from 'vitest'
-import { awaitsAnswer } from '../../../engine/check/model/grade.ts'
+import { awaitsAnswer } from '../../../engine/check/model/findings/grade.ts'
 import { allFindings } from '../../../engine/check/report/results/findings.ts'
 import { withAdviceApart } from '../../../engine/check/report/wording/advice.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'

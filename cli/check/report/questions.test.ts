@@ -1,9 +1,9 @@
 /** A doubt becomes a question, and no finding that awaits an answer is hidden. */
 import { expect, test } from 'vitest'
-import type { Doubt } from '../../../engine/check/model/doubt.ts'
-import type { Finding } from '../../../engine/check/model/finding.ts'
-import { withDoubts } from '../../../engine/check/model/grade.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Doubt } from '../../../engine/check/model/findings/doubt.ts'
+import type { Finding } from '../../../engine/check/model/findings/finding.ts'
+import { withDoubts } from '../../../engine/check/model/findings/grade.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { outcomeCounts } from '../../../engine/check/report/wording/coverage-wording.ts'
 import { deployedLines } from '../../../engine/check/report/wording/deployed-wording.ts'

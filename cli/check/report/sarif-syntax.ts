@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Place } from '../../../engine/check/model/finding.ts'
+import type { Place } from '../../../engine/check/model/findings/finding.ts'
 import { jsonText } from '../../printable.ts'
 import { portablePath } from './paths.ts'
 

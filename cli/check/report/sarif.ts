@@ -7,10 +7,10 @@
  */
 
 import { heldTrafficLines } from '../../../engine/check/findings/checks/traffic-results.ts'
-import type { Finding, Place } from '../../../engine/check/model/finding.ts'
-import { bySeverity } from '../../../engine/check/model/finding-level.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
-import { fingerprintText } from '../../../engine/check/model/stable-text.ts'
+import type { Finding, Place } from '../../../engine/check/model/findings/finding.ts'
+import { bySeverity } from '../../../engine/check/model/findings/finding-level.ts'
+import { fingerprintText } from '../../../engine/check/model/findings/stable-text.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { countsOf } from '../../../engine/check/report/results/counts.ts'
 import { coverageOf, isGapNote } from '../../../engine/check/report/results/coverage.ts'
 import { environmentsOf } from '../../../engine/check/report/results/environments.ts'

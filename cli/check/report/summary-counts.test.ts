@@ -1,6 +1,6 @@
 /** The lines that sum up a report say what they count, and their numbers add up. */
 import { expect, test } from 'vitest'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { deployedLines } from '../../../engine/check/report/wording/deployed-wording.ts'
 import { scopeText } from '../../../engine/check/report/wording/wording.ts'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'

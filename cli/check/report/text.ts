@@ -1,7 +1,7 @@
 /** The text report as the command prints it. By default it quotes files from the disk, and has colors in a terminal. */
 
-import type { Finding } from '../../../engine/check/model/finding.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Finding } from '../../../engine/check/model/findings/finding.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import type { FindingStyle } from '../../../engine/check/report/text/findings.ts'
 import * as text from '../../../engine/check/report/text/report.ts'
 import { type QuotedFindings, sourceReader } from '../../../engine/check/report/wording/source-lines.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { alwaysYaml, runTrafficCheck, shopTraffic } from '../../../engine/check/checks/traffic/fixtures.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { coverageOf } from '../../../engine/check/report/results/coverage.ts'
 import { checkRestsOn } from '../../../engine/check/report/results/rests-on.ts'
 import { leftOutLines } from '../../../engine/check/report/wording/coverage-wording.ts'

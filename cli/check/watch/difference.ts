@@ -1,8 +1,8 @@
 /** Decides which findings are new and which are fixed since the last run of `--watch`. It matches them as `--base` does. */
 import { invalidManifestRule } from '../../../engine/check/findings/manifests/invalid-manifest.ts'
-import type { Finding } from '../../../engine/check/model/finding.ts'
-import { levelOf } from '../../../engine/check/model/finding-level.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Finding } from '../../../engine/check/model/findings/finding.ts'
+import { levelOf } from '../../../engine/check/model/findings/finding-level.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { findingsAlsoInBase } from '../../../engine/check/report/accept/known-findings.ts'
 import { allFindings } from '../../../engine/check/report/results/findings.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'

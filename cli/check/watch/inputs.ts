@@ -5,7 +5,7 @@
 import { fstatSync, readdirSync, type Stats, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { onceForEachPath } from '../../../engine/check/load/files/read-gate.ts'
-import type { FileInfo, FileTree } from '../../../engine/check/model/file-tree.ts'
+import type { FileInfo, FileTree } from '../../../engine/check/model/files/file-tree.ts'
 import { unlessFailing } from '../../../engine/std/unless-failing.ts'
 import { diskFiles } from '../../disk/files.ts'
 import type { FileSystem } from '../access.ts'

@@ -1,6 +1,6 @@
 /** A run of `--watch` takes over what a save cannot reach, and still reports what a fresh check does. */
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../../engine/check/model/file-tree.ts'
+import { memoryFiles } from '../../../engine/check/model/files/file-tree.ts'
 import { allFindings } from '../../../engine/check/report/results/findings.ts'
 import { gitopsRepository, IMAGE_EDIT } from '../../../tests/bench/gitops-repository.ts'
 import { check, watchedCommand } from '../../check.ts'

@@ -4,7 +4,7 @@
  * A file of `--report` is written after each run, and always holds the whole report. `--fetch` contacts the servers
  * after every save, so it is better to run `kubefold fetch` once beforehand.
  */
-import type { Report } from '../../../engine/check/model/report.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { type ParsedArgs, UsageError } from '../../command.ts'
 import { errorText } from '../../printable.ts'
 import { exitWhenOutputCloses } from '../../standard-streams.ts'

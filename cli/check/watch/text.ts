@@ -1,9 +1,9 @@
 /** The text that `--watch` prints after a save: new findings in full, fixed ones in a line each, and the verdict. */
 
 import { relative } from 'node:path'
-import { placeText } from '../../../engine/check/model/finding.ts'
-import { bySeverity, findingKey } from '../../../engine/check/model/finding-level.ts'
-import type { Report } from '../../../engine/check/model/report.ts'
+import { placeText } from '../../../engine/check/model/findings/finding.ts'
+import { bySeverity, findingKey } from '../../../engine/check/model/findings/finding-level.ts'
+import type { Report } from '../../../engine/check/model/results/report.ts'
 import { outcomeAt } from '../../../engine/check/report/results/exit-code.ts'
 import { explained, indented, type Paragraph } from '../../../engine/check/report/text/findings.ts'
 import { planBlocks } from '../../../engine/check/report/text/plan.ts'

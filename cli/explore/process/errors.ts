@@ -1,7 +1,7 @@
 /** The errors of an Exploration, which name the file, the line and the fix. */
 
 import { dottedFieldPath } from '../../../engine/check/findings/config/invalid-field.ts'
-import type { Finding } from '../../../engine/check/model/finding.ts'
+import type { Finding } from '../../../engine/check/model/findings/finding.ts'
 import { type FieldProblem, inOrderOfLines } from '../../../engine/check/schema/problems.ts'
 import { findingsText } from '../../check/report/text.ts'
 import { UsageError } from '../../command.ts'

@@ -8,8 +8,8 @@
  */
 import type { EnvFromSource, EnvVar } from '../../../engine/api/types.generated.ts'
 import { DEFAULT_CONTAINER_ANNOTATION } from '../../../engine/api/well-known-names.ts'
-import { isBuiltIn, nameOf, namespaceOf, titleOf } from '../../../engine/check/model/identity.ts'
-import type { Manifest } from '../../../engine/check/model/manifest.ts'
+import { isBuiltIn, nameOf, namespaceOf, titleOf } from '../../../engine/check/model/objects/identity.ts'
+import type { Manifest } from '../../../engine/check/model/objects/manifest.ts'
 import { getObject, type Store } from '../../../engine/etcd/store.ts'
 import { type ConfigSource, sourceOfEnvFrom, sourceOfVariable } from '../../../engine/links/config-sources.ts'
 import { didYouMean } from '../../../engine/std/did-you-mean.ts'

@@ -1,6 +1,6 @@
 /** What the runs of an Exploration start from, and the server and process of one run. */
 
-import type { Manifest } from '../../../engine/check/model/manifest.ts'
+import type { Manifest } from '../../../engine/check/model/objects/manifest.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import type { HostKeys } from '../../../engine/std/host-keys.ts'
 import type { Certificates } from '../../serve/certificates.ts'

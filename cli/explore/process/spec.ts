@@ -1,8 +1,8 @@
 /** An Exploration (`kind: Exploration`), which describes a fault search on a controller that runs as a real process. */
 
 import type { Expectation } from '../../../engine/check/checks/file/check-file.ts'
-import type { NodePool, SourceConfig } from '../../../engine/check/model/config.ts'
-import type { Place } from '../../../engine/check/model/finding.ts'
+import type { NodePool, SourceConfig } from '../../../engine/check/model/applications/config.ts'
+import type { Place } from '../../../engine/check/model/findings/finding.ts'
 import type { ImageRule } from '../../../engine/images/registry/image-settings.ts'
 import type { ClientFaultKind } from '../../../engine/search/faults/client-faults.ts'
 

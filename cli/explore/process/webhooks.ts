@@ -6,8 +6,8 @@
  * Pod.
  */
 import { newSession, send } from '../../../engine/check/deploy/apply/apply.ts'
-import { isBuiltIn, kindOf, nameOf, namespaceOf } from '../../../engine/check/model/identity.ts'
-import type { Manifest } from '../../../engine/check/model/manifest.ts'
+import { isBuiltIn, kindOf, nameOf, namespaceOf } from '../../../engine/check/model/objects/identity.ts'
+import type { Manifest } from '../../../engine/check/model/objects/manifest.ts'
 import { beginHistory } from '../../../engine/cluster/history.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { getObject, type Store } from '../../../engine/etcd/store.ts'

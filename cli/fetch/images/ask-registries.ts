@@ -1,5 +1,10 @@
 /** Asks the registries about images. An image is missing only if its registry says so of the tag or digest. Any failure leaves it unknown. */
-import type { ImageAnswer, ImageFacts, ImageToFetch, MissingImage } from '../../../engine/check/model/image-facts.ts'
+import type {
+  ImageAnswer,
+  ImageFacts,
+  ImageToFetch,
+  MissingImage,
+} from '../../../engine/check/model/applications/image-facts.ts'
 import { removeAbandoned } from '../../disk/temporary.ts'
 import type { Network } from '../connect.ts'
 import { DIGEST } from '../digest.ts'

@@ -2,7 +2,7 @@
  * The entries about images in the cache of remote sources: each index, manifest and configuration by its digest, and the last answer for
  * each reference.
  */
-import type { ImageAnswer } from '../../../engine/check/model/image-facts.ts'
+import type { ImageAnswer } from '../../../engine/check/model/applications/image-facts.ts'
 import { readEntry, sha256, storeEntry } from '../cache.ts'
 
 /** Another format of an entry gets another name here. */

@@ -4,7 +4,7 @@
  * Upstream: the OCI image specification (index, manifest and configuration), and Docker's manifest version 2, schema 2
  * Left out: Docker's schema 1, and `os.version`
  */
-import type { FoundImage, PlatformImage } from '../../../engine/check/model/image-facts.ts'
+import type { FoundImage, PlatformImage } from '../../../engine/check/model/applications/image-facts.ts'
 import { DOCKER_HUB } from '../credentials.ts'
 import { FetchFailure, unavailable } from '../failure.ts'
 import { LIMITS } from '../limits.ts'

@@ -1,5 +1,5 @@
 /** The files of `kubefold risks --report`. The extension of each selects its format. docs/reports.md describes them. */
-import type { RiskRun } from '../../../engine/check/model/risk-run.ts'
+import type { RiskRun } from '../../../engine/check/model/risks/risk-run.ts'
 import { runJson } from '../../../engine/check/report/risks/run-json.ts'
 import type { Statement } from '../../../engine/check/report/risks/run-wording.ts'
 import type { RiskVerdict } from '../../../engine/check/report/risks/verdict.ts'

@@ -1,7 +1,7 @@
 /** Workflow commands that make GitHub Actions show risks next to the code. */
-import { headline } from '../../../engine/check/model/finding.ts'
-import { riskRuleName } from '../../../engine/check/model/risk-rule.ts'
-import type { RiskRun } from '../../../engine/check/model/risk-run.ts'
+import { headline } from '../../../engine/check/model/findings/finding.ts'
+import { riskRuleName } from '../../../engine/check/model/findings/risk-rule.ts'
+import type { RiskRun } from '../../../engine/check/model/risks/risk-run.ts'
 import type { RiskVerdict } from '../../../engine/check/report/risks/verdict.ts'
 import { unique } from '../../../engine/std/lists.ts'
 import { annotationAt } from '../../check/report/github.ts'

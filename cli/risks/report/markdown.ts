@@ -1,7 +1,7 @@
 /** The report of risks as GitHub Flavored Markdown, for a job summary, a comment or a design document. */
 
-import { OPERATION_NAMES } from '../../../engine/check/model/risk-operations.ts'
-import type { Risk, RiskCondition, RiskReport } from '../../../engine/check/model/risk-report.ts'
+import { OPERATION_NAMES } from '../../../engine/check/model/risks/risk-operations.ts'
+import type { Risk, RiskCondition, RiskReport } from '../../../engine/check/model/risks/risk-report.ts'
 import { applicationText } from '../../../engine/check/report/risks/application-wording.ts'
 import { caveatLines, notReadyLines } from '../../../engine/check/report/risks/caveats.ts'
 import { sharedEntrySentence, shownEntriesOf } from '../../../engine/check/report/risks/entries.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { RiskPatch } from '../../../engine/check/model/risk-report.ts'
+import type { RiskPatch } from '../../../engine/check/model/risks/risk-report.ts'
 import { SHOP } from '../../../engine/check/report/risks/fixtures.ts'
 import { risksJson } from '../../../engine/check/report/risks/json.ts'
 import { risksText } from '../../../engine/check/report/risks/text.ts'

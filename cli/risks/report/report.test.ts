@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { layoutOf } from '#shared/drawing/layout.ts'
-import type { RiskReport } from '../../../engine/check/model/risk-report.ts'
+import type { RiskReport } from '../../../engine/check/model/risks/risk-report.ts'
 import { callGraphOf } from '../../../engine/check/report/risks/call-graph.ts'
 import { modelOf, riskRunOf, SHOP, withSuffix } from '../../../engine/check/report/risks/fixtures.ts'
 import { runStatements } from '../../../engine/check/report/risks/run-wording.ts'

@@ -1,5 +1,5 @@
 /** A whole run of `kubefold risks` in Markdown: the verdict, and then the report of each application. */
-import { changesNothing, type RiskRun } from '../../../engine/check/model/risk-run.ts'
+import { changesNothing, type RiskRun } from '../../../engine/check/model/risks/risk-run.ts'
 import type { Statement } from '../../../engine/check/report/risks/run-wording.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { inline } from '../../check/report/markdown-syntax.ts'

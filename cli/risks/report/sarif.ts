@@ -4,9 +4,9 @@
  * The id of a rule is `risk/TYPE`. A `severity` in the Config overrides the level of its results.
  */
 
-import type { Severity } from '../../../engine/check/model/finding.ts'
-import type { Risk, RiskInstance, RiskReport } from '../../../engine/check/model/risk-report.ts'
-import type { RiskRun } from '../../../engine/check/model/risk-run.ts'
+import type { Severity } from '../../../engine/check/model/findings/finding.ts'
+import type { Risk, RiskInstance, RiskReport } from '../../../engine/check/model/risks/risk-report.ts'
+import type { RiskRun } from '../../../engine/check/model/risks/risk-run.ts'
 import { assumptionText } from '../../../engine/check/report/results/phrases.ts'
 import { applicationText } from '../../../engine/check/report/risks/application-wording.ts'
 import { caveatLines, notReadyLines } from '../../../engine/check/report/risks/caveats.ts'

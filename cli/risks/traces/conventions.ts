@@ -2,7 +2,7 @@
  * Reads the attributes of spans and resources. Each list of names has the current one first, then older ones and those of OpenTracing.
  * Upstream: the semantic conventions of OpenTelemetry for HTTP, RPC, databases, messaging and Kubernetes.
  */
-import type { TracedAddress } from '../../../engine/check/model/traces.ts'
+import type { TracedAddress } from '../../../engine/check/model/risks/traces.ts'
 import { OTHER_PATHS, routeOfTemplate, routeOfUrl } from './routes.ts'
 import type { Attributes, Role, Route, ServiceIdentity } from './span.ts'
 

@@ -1,6 +1,6 @@
 /** Reads files of traces for `kubefold risks --traces`: OTLP JSON, and the JSON exports of Jaeger and Tempo. */
 import { createReadStream } from 'node:fs'
-import type { TraceSummary } from '../../../engine/check/model/traces.ts'
+import type { TraceSummary } from '../../../engine/check/model/risks/traces.ts'
 import { enforce, isLimitError, limitMessage } from '../../../engine/std/budget.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import { InconclusiveError, UsageError } from '../../command.ts'

@@ -1,5 +1,5 @@
 /** What is kept of a span while traces are read. Its size is bounded, whatever the size of the span. */
-import type { TracedAddress, TracedService } from '../../../engine/check/model/traces.ts'
+import type { TracedAddress, TracedService } from '../../../engine/check/model/risks/traces.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 
 export type Attributes = ReadonlyMap<string, string>

@@ -1,5 +1,5 @@
 /** Reduces requests to a bounded number of paths for each service, with their counts, latencies and calls. */
-import type { TracedAddress, TracedCall, TracedPath, TraceSummary } from '../../../engine/check/model/traces.ts'
+import type { TracedAddress, TracedCall, TracedPath, TraceSummary } from '../../../engine/check/model/risks/traces.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { compareText } from '../../../engine/std/json-value.ts'
 import { sum } from '../../../engine/std/lists.ts'

@@ -4,8 +4,8 @@ import type { Container } from '../../api/types.generated.ts'
 import { productOf } from '../../images/products/recognize.ts'
 import { jsonListAt } from '../../std/json-value.ts'
 import { receivedContainerOf } from '../deploy/container/received-container.ts'
-import type { ManifestIndex } from '../model/inventory.ts'
-import type { Workload } from '../model/workload.ts'
+import type { ManifestIndex } from '../model/objects/inventory.ts'
+import type { Workload } from '../model/objects/workload.ts'
 
 interface DataSign {
   /** A clause that quotes no value. */

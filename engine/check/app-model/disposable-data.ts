@@ -2,7 +2,7 @@
 import type { ConfigMap } from '../../api/types.generated.ts'
 import type { RecognizedProduct } from '../../images/products/recognize.ts'
 import type { Member } from '../checks/programs/calls/members.ts'
-import type { ManifestIndex } from '../model/inventory.ts'
+import type { ManifestIndex } from '../model/objects/inventory.ts'
 
 /** These products often hold only what can be rebuilt or may be lost. */
 export const isOftenDisposable = (product: RecognizedProduct | undefined): boolean =>

@@ -30,10 +30,10 @@ import {
 } from '../checks/programs/calls/route-tests.ts'
 import { serviceBackends } from '../deploy/calls/resolve.ts'
 import { describeUnmodelledSettings } from '../findings/checks/unmodelled-setting.ts'
-import type { EntryPoint } from '../model/application-model.ts'
-import type { Place } from '../model/finding.ts'
-import { kindOf, nameOf, namespaceOf, titleOf } from '../model/identity.ts'
-import { isBatchWorkload, type Workload } from '../model/workload.ts'
+import type { Place } from '../model/findings/finding.ts'
+import { kindOf, nameOf, namespaceOf, titleOf } from '../model/objects/identity.ts'
+import { isBatchWorkload, type Workload } from '../model/objects/workload.ts'
+import type { EntryPoint } from '../model/risks/application-model.ts'
 import { blockedProxyNote, unservedNote } from './unserved.ts'
 
 /** Its `world` has the model's rules. */

@@ -2,8 +2,8 @@
 
 import { readConfig } from '../config/read.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
-import type { ApplicationModel } from '../model/application-model.ts'
-import type { Config } from '../model/config.ts'
+import type { Config } from '../model/applications/config.ts'
+import type { ApplicationModel } from '../model/risks/application-model.ts'
 import { inferModel } from './infer-model.ts'
 
 interface Fields {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { checkYaml, configMapYaml, HOLDS } from '../checks/fixtures.ts'
-import { DEFAULT_CONFIG } from '../model/config.ts'
-import { memoryFiles } from '../model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../model/applications/config.ts'
+import { memoryFiles } from '../model/files/file-tree.ts'
 import { runChangedChecks } from './changed-checks.ts'
 
 const checkOf = (fields = '', name = 'a') => checkYaml(`duration: 1s, manifests: [app], ${HOLDS}, ${fields}`, name)

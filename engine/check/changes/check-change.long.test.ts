@@ -4,7 +4,7 @@ import { app } from '../../cluster/traffic/graph/fixtures.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
 import { KUBECTL } from '../load/steps/kubectl.ts'
 import { removedFrom } from '../load/steps/pruning.ts'
-import { DEFAULT_CONFIG } from '../model/config.ts'
+import { DEFAULT_CONFIG } from '../model/applications/config.ts'
 import { checkApplication } from '../plain-check/application.ts'
 import { checkChange } from './check-change.ts'
 

@@ -1,9 +1,9 @@
 /** Builders of applications and of pairs of their revisions, for the tests of `--base`. */
 import { allServed } from '../../api/schema-table.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
-import type { Application } from '../model/application.ts'
-import type { Finding } from '../model/finding.ts'
-import type { Manifest } from '../model/manifest.ts'
+import type { Application } from '../model/applications/application.ts'
+import type { Finding } from '../model/findings/finding.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
 import type { ApplicationPair } from './select/pairs.ts'
 
 /** `title` is `Kind name` or `Kind namespace/name`. A kind that is not built in belongs to the group example.com. */

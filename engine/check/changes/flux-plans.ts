@@ -2,10 +2,10 @@
 import { jsonEquals } from '../../std/json-value.ts'
 import { isHelmRelease, isKustomization } from '../load/flux/objects.ts'
 import { isSuspended } from '../load/flux/targets.ts'
-import type { Application } from '../model/application.ts'
-import type { ObjectChange } from '../model/change-result.ts'
-import { titleOf } from '../model/identity.ts'
-import type { ApplicationResult } from '../model/report.ts'
+import type { Application } from '../model/applications/application.ts'
+import { titleOf } from '../model/objects/identity.ts'
+import type { ObjectChange } from '../model/results/change-result.ts'
+import type { ApplicationResult } from '../model/results/report.ts'
 import type { ApplicationPair } from './select/pairs.ts'
 
 function withPlannedObjects(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { configMap, deployment } from '../load/discovery/fixtures.ts'
-import { DEFAULT_CONFIG } from '../model/config.ts'
-import { memoryFiles } from '../model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../model/applications/config.ts'
+import { memoryFiles } from '../model/files/file-tree.ts'
 import { allFindings } from '../report/results/findings.ts'
 import { checkSources } from '../run.ts'
 

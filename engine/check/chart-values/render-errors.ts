@@ -5,7 +5,7 @@
  */
 
 import { fewest, least } from '../../search/shrink.ts'
-import type { ValuePath } from '../model/values-candidate.ts'
+import type { ValuePath } from '../model/findings/values-candidate.ts'
 import {
   type Change,
   type Changes,

@@ -13,7 +13,7 @@
  * If the chart refuses to render without some values, the search first looks for values with which it renders.
  */
 import type { Batch, Executor } from '../model/executor.ts'
-import type { ValuesSearch } from '../model/values-result.ts'
+import type { ValuesSearch } from '../model/findings/values-result.ts'
 import { preventsSimulation } from './evaluate/failure.ts'
 import { indexOfBreakingChange, requiredChanges } from './render-errors.ts'
 import { candidatesOf } from './space/candidates.ts'

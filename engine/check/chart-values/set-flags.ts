@@ -10,9 +10,9 @@ import { stringifyJson } from '../../std/int64.ts'
 import { helmValueOf } from '../load/helm/chart-renderer.ts'
 import { isCredentialKey } from '../load/secrets/credentials.ts'
 import { overlaps, startsWith } from '../load/unused-values/overrides.ts'
-import { MASK, type Secrets } from '../model/secrets.ts'
-import { applySetFlag, type NamedSetFlag, namedFlag, type SetFlag } from '../model/set-flags.ts'
-import type { ValueOverride, ValuePath } from '../model/values-candidate.ts'
+import { applySetFlag, type NamedSetFlag, namedFlag, type SetFlag } from '../model/files/set-flags.ts'
+import type { ValueOverride, ValuePath } from '../model/findings/values-candidate.ts'
+import { MASK, type Secrets } from '../model/objects/secrets.ts'
 
 /**
  * Printable ASCII except the backtick, which would start a code span. Every report format prints these characters as

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { fewest } from '../../search/shrink.ts'
 import { valuesWith } from '../load/helm/chart-renderer.ts'
 import { NO_SECRETS } from '../load/secrets/secrets.ts'
-import { applySetFlag, setFlagsOf } from '../model/set-flags.ts'
+import { applySetFlag, setFlagsOf } from '../model/files/set-flags.ts'
 import { flagsFor, remainingFlags } from './set-flags.ts'
 import { simplest } from './shrink.ts'
 

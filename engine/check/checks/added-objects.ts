@@ -14,8 +14,8 @@ import { getObject, listObjects } from '../../etcd/store.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import type { DeployedCluster } from '../deploy/cluster/deploy.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
-import { builtInKindOf, isBuiltIn, nameOf, namespaceOf, objectIdOf } from '../model/identity.ts'
-import type { Manifest } from '../model/manifest.ts'
+import { builtInKindOf, isBuiltIn, nameOf, namespaceOf, objectIdOf } from '../model/objects/identity.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
 
 function manifestsOfAddOn(name: string): readonly Manifest[] {
   const path = addOnLocation(name)

@@ -10,10 +10,10 @@ import type { AssumedField, AssumedState } from '../../conditions/functions/obje
 import { jsonKeysAt } from '../../std/json-value.ts'
 import { isMadeUp } from '../deploy/setup/planning.ts'
 import { isKnownToExist, isListedAsAbsent } from '../load/absence/presence.ts'
-import type { Assumption } from '../model/assumption.ts'
-import type { ClusterSetup } from '../model/cluster-setup.ts'
-import { builtInKindOf, type FieldPath, kindOf, nameOf, namespaceOf, titleOf } from '../model/identity.ts'
-import type { Manifest } from '../model/manifest.ts'
+import type { ClusterSetup } from '../model/applications/cluster-setup.ts'
+import type { Assumption } from '../model/objects/assumption.ts'
+import { builtInKindOf, type FieldPath, kindOf, nameOf, namespaceOf, titleOf } from '../model/objects/identity.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
 
 function assumedField({ input }: ClusterSetup, manifest: Manifest, field: string): AssumedField {
   const workload = input.workloads.find((one) => one.manifest === manifest)

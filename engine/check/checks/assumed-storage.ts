@@ -4,9 +4,9 @@ import { TOPOLOGY_KEY } from '../../controllers/csi/topology.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import type { DeployedCluster } from '../deploy/cluster/deploy.ts'
 import { findStorageClass, guessedScopeOf, type VolumeScope } from '../deploy/setup/storage-classes.ts'
-import type { Assumption } from '../model/assumption.ts'
-import { nameOf, titleOf } from '../model/identity.ts'
-import { claimsOf } from '../model/references.ts'
+import type { Assumption } from '../model/objects/assumption.ts'
+import { nameOf, titleOf } from '../model/objects/identity.ts'
+import { claimsOf } from '../model/objects/references.ts'
 
 /** The made-up classes whose volumes can be used anywhere here, with the scope that their names suggest. */
 export const guessedVolumeScopesOf = ({ setup }: DeployedCluster): ReadonlyMap<string, VolumeScope> =>

@@ -7,8 +7,8 @@ import { isInvalidReference, parseImage, withoutTagAndDigest } from '../../image
 import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../load/prepare/image-class.ts'
-import type { BuiltProgram } from '../model/built-program.ts'
-import type { CheckOutcome } from '../model/check-result.ts'
+import type { BuiltProgram } from '../model/applications/built-program.ts'
+import type { CheckOutcome } from '../model/results/check-result.ts'
 import type { CheckFile } from './file/check-file.ts'
 
 const isRuleOf = (image: string, rule: ImageRule): boolean => withoutTagAndDigest(rule.match) === image

@@ -5,9 +5,9 @@
 
 import { jsonAtPath } from '../../std/json-value.ts'
 import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
-import type { CheckResult } from '../model/check-result.ts'
-import type { Limit } from '../model/limit.ts'
-import type { Manifest } from '../model/manifest.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
+import type { CheckResult } from '../model/results/check-result.ts'
+import type { Limit } from '../model/results/limit.ts'
 import type { CheckOptions } from './check-options.ts'
 import { MAX_RUNS } from './file/max-runs.ts'
 import { readCheckFile } from './file/read-check.ts'

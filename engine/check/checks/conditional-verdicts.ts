@@ -11,7 +11,7 @@ import { conditionClause, triedProgramsLine } from '../findings/checks/program-w
 import { describeStepCause } from '../findings/checks/step-cause.ts'
 import { type UndecidedReason, undecidedClause } from '../findings/checks/undecided-wording.ts'
 import { causeUnder, createFinding } from '../findings/rule.ts'
-import type { CheckOutcome } from '../model/check-result.ts'
+import type { CheckOutcome } from '../model/results/check-result.ts'
 import { adviseOnRun } from './adviser.ts'
 import type { CheckOptions } from './check-options.ts'
 import { programsOf, type SearchedCheck } from './deployed-programs.ts'

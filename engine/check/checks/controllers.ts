@@ -6,8 +6,8 @@
 import { closestName } from '../../std/did-you-mean.ts'
 import { invalidCheckRule } from '../findings/checks/invalid-check.ts'
 import { createFinding } from '../findings/rule.ts'
-import type { Environment } from '../model/environment.ts'
-import type { Finding } from '../model/finding.ts'
+import type { Environment } from '../model/applications/environment.ts'
+import type { Finding } from '../model/findings/finding.ts'
 import type { CheckFile } from './file/check-file.ts'
 import type { LocateInCheck } from './file/locate.ts'
 

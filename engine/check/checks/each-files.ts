@@ -5,8 +5,8 @@
 
 import { YAML_LIMIT } from '../../std/yaml.ts'
 import { decodeText } from '../load/files/text.ts'
-import { type FileTree, isFolder, sortedNames } from '../model/file-tree.ts'
-import { join } from '../model/paths.ts'
+import { type FileTree, isFolder, sortedNames } from '../model/files/file-tree.ts'
+import { join } from '../model/files/paths.ts'
 
 const ENDINGS = ['.yaml', '.yml', '.json']
 

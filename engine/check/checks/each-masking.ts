@@ -1,7 +1,7 @@
 /** Keeps the values of Secrets out of the table of `kubefold check --each`, which quotes the expectations. */
 import { readManifests } from '../load/files/read-manifests.ts'
 import { fileText } from '../load/files/text.ts'
-import type { FileTree } from '../model/file-tree.ts'
+import type { FileTree } from '../model/files/file-tree.ts'
 import { secretsOfCheck } from './inputs/check-secrets.ts'
 
 export interface EachTable {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { NO_STEP_FILES } from './inputs/inputs.ts'
 import '../../parts/index.ts'
-import { DEFAULT_CONFIG } from '../model/config.ts'
+import { DEFAULT_CONFIG } from '../model/applications/config.ts'
 import { runChecksWith, tableText } from './each.ts'
 import { checkYaml, configMapYaml, HOLDS } from './fixtures.ts'
 

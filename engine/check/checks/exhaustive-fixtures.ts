@@ -1,8 +1,8 @@
 /** Builders for the tests that start from a Check and its manifests, both given as objects. */
 
 import { readManifests } from '../load/files/read-manifests.ts'
-import type { CheckResult } from '../model/check-result.ts'
-import { memoryFiles } from '../model/file-tree.ts'
+import { memoryFiles } from '../model/files/file-tree.ts'
+import type { CheckResult } from '../model/results/check-result.ts'
 import { type CheckOptions, environmentOfCheck } from './check-options.ts'
 import type { CheckFile } from './file/check-file.ts'
 import { readCheckFile } from './file/read-check.ts'

@@ -11,9 +11,9 @@ import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/ch
 import { checkNotStartedRule } from '../findings/checks/check-not-started.ts'
 import { createFinding } from '../findings/rule.ts'
 import { applicationAt, isImplausibleMove, withDefaultNamespace } from '../load/install-target/other-target.ts'
-import type { CheckResult } from '../model/check-result.ts'
-import { DEFAULT_CONFIG } from '../model/config.ts'
-import { type Finding, isError, placeText } from '../model/finding.ts'
+import { DEFAULT_CONFIG } from '../model/applications/config.ts'
+import { type Finding, isError, placeText } from '../model/findings/finding.ts'
+import type { CheckResult } from '../model/results/check-result.ts'
 import {
   type CheckWithValues,
   doubtsByOtherValues,

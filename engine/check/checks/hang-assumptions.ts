@@ -7,8 +7,8 @@ import { mayNoticeHang } from '../../node/kubelet/prober/exec-tcp-grpc.ts'
 import { type RunningContainer, runningContainers } from '../../node/runtime/usage.ts'
 import { uniqueSorted } from '../../std/lists.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import type { Assumption } from '../model/assumption.ts'
-import type { Place } from '../model/finding.ts'
+import type { Place } from '../model/findings/finding.ts'
+import type { Assumption } from '../model/objects/assumption.ts'
 
 const MESSAGE = 'Their exec probes cannot run, and were assumed to time out during a ContainerHang.'
 

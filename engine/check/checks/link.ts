@@ -8,7 +8,7 @@
 import { deflateSync, strToU8 } from 'fflate'
 import type { ReplayRecording } from '../../cluster/history.ts'
 import { encodeBase64 } from '../../std/base64.ts'
-import type { RunLink } from '../model/run-link.ts'
+import type { RunLink } from '../model/runs/run-link.ts'
 
 /** Where `kubefold course` and `npm start` serve the site. */
 const LOCAL_COURSE = 'http://127.0.0.1:4321/'

@@ -1,8 +1,8 @@
 /** Says what the lints get to see of a Check's manifests, and which of them are turned on. */
 import { knownPresenceIn } from '../load/absence/presence.ts'
 import { queriesOf } from '../load/references/cluster-queries.ts'
-import { standInFieldsOf } from '../model/assumption.ts'
-import type { LintSelection } from '../model/config.ts'
+import type { LintSelection } from '../model/applications/config.ts'
+import { standInFieldsOf } from '../model/objects/assumption.ts'
 import type { LintInput } from '../rules/lints/input/lint-input.ts'
 import { DEFAULT_ENVIRONMENT } from './check-options.ts'
 import type { CheckDeployment } from './deployed-programs.ts'

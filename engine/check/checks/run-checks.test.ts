@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import '../../parts/index.ts'
 import { deployment } from '../../../tests/helpers/check-fixtures.ts'
-import { DEFAULT_CONFIG } from '../model/config.ts'
-import { memoryFiles } from '../model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../model/applications/config.ts'
+import { memoryFiles } from '../model/files/file-tree.ts'
 import { CHART, checkYaml, configMapYaml, HOLDS } from './fixtures.ts'
 import { hasCounterexample, runChecks } from './run-checks.ts'
 

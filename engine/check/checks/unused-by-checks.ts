@@ -4,7 +4,7 @@
  */
 import { recordUses } from '../load/discovery/unused-files.ts'
 import type { Revision } from '../load/revision.ts'
-import type { Skipped } from '../model/application.ts'
+import type { Skipped } from '../model/applications/application.ts'
 import { type CheckFlags, checksIn, readInputs } from './run-checks.ts'
 
 /** The inputs are read here, because a Check may run on another thread, or not at all: its result is known, or a flag leaves it out. */

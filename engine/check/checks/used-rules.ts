@@ -12,8 +12,8 @@ import type { DeployedCluster } from '../deploy/cluster/deploy.ts'
 import { checkInconclusiveRule, inconclusiveReason } from '../findings/checks/check-inconclusive.ts'
 import type { UnusedRule } from '../findings/config/invalid-traffic.ts'
 import { createFinding } from '../findings/rule.ts'
-import type { CheckOutcome, ExpectationResult } from '../model/check-result.ts'
-import type { Manifest } from '../model/manifest.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
+import type { CheckOutcome, ExpectationResult } from '../model/results/check-result.ts'
 import { applicationContainers } from '../rules/images/application-containers.ts'
 import {
   type ImageUse,

@@ -2,7 +2,7 @@
 import * as z from 'zod'
 import { allServed } from '../../api/schema-table.ts'
 import { similarName } from '../../std/similar-name.ts'
-import type { ObjectName } from '../model/cluster-listing.ts'
+import type { ObjectName } from '../model/applications/cluster-listing.ts'
 import { reject } from '../schema/problems.ts'
 import { filePath } from './sources-schema.ts'
 

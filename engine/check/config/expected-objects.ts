@@ -4,9 +4,9 @@ import { uniqueSorted } from '../../std/lists.ts'
 import { missingObjectRule } from '../findings/cluster/missing-object.ts'
 import { noEndpointsRule } from '../findings/cluster/no-endpoints.ts'
 import { causeUnder } from '../findings/rule.ts'
-import type { Assumption } from '../model/assumption.ts'
-import { type Finding, type Place, placeText } from '../model/finding.ts'
-import type { ApplicationResult } from '../model/report.ts'
+import { type Finding, type Place, placeText } from '../model/findings/finding.ts'
+import type { Assumption } from '../model/objects/assumption.ts'
+import type { ApplicationResult } from '../model/results/report.ts'
 import { assumedEntry } from './assume-schema.ts'
 
 /** The object that a finding says is missing, and what the files suggest was meant instead. */

@@ -1,6 +1,6 @@
 /** The schema of `gitops` in `kubefold.yaml`. Each field states a fact that is otherwise guessed. */
 import * as z from 'zod'
-import { type GitOpsToolName, KNOWN_GITOPS_TOOLS, minorVersionIn } from '../model/gitops-version.ts'
+import { type GitOpsToolName, KNOWN_GITOPS_TOOLS, minorVersionIn } from '../model/versions/gitops-version.ts'
 import { reject } from '../schema/problems.ts'
 import { looseString } from '../schema/scalars.ts'
 import { filePath } from './sources-schema.ts'

@@ -4,8 +4,8 @@ import { byteQuantity } from '../../api/quantity-units.ts'
 import { flowYaml } from '../../std/flow-yaml.ts'
 import { isSameList, unique } from '../../std/lists.ts'
 import { inferNodePools } from '../deploy/setup/infer-nodes.ts'
-import type { NodePool } from '../model/config.ts'
-import type { ManifestIndex } from '../model/inventory.ts'
+import type { NodePool } from '../model/applications/config.ts'
+import type { ManifestIndex } from '../model/objects/inventory.ts'
 
 const poolYaml = ({ count, milliCpu, memoryBytes, ephemeralBytes, zones, labels, resources }: NodePool): string =>
   flowYaml({

@@ -1,8 +1,8 @@
 /** Reads a Config from a file. A file that cannot be used is a usage error. */
 
 import { decodeText } from '../load/files/text.ts'
-import type { Config } from '../model/config.ts'
-import { type FileTree, requireAllowed } from '../model/file-tree.ts'
+import type { Config } from '../model/applications/config.ts'
+import { type FileTree, requireAllowed } from '../model/files/file-tree.ts'
 import { findingsText } from '../report/text/report.ts'
 import { sourceReader } from '../report/wording/source-lines.ts'
 import { readConfig } from './read.ts'

@@ -7,9 +7,9 @@ import { pullPolicyOf } from '../../kinds/core/pod/image-name.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { originOutsideRegistries } from '../deploy/setup/built-images.ts'
 import { classifyImage } from '../load/prepare/image-class.ts'
-import type { Application } from '../model/application.ts'
-import type { Environment } from '../model/environment.ts'
-import type { ManifestIndex } from '../model/inventory.ts'
+import type { Application } from '../model/applications/application.ts'
+import type { Environment } from '../model/applications/environment.ts'
+import type { ManifestIndex } from '../model/objects/inventory.ts'
 
 /** With `Always`, the kubelet ignores the copy on its node. A name such as `ngnix` is more likely a mistake. */
 function mayBeLoaded({ image = '', imagePullPolicy }: Container): boolean {

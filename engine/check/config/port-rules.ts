@@ -12,8 +12,8 @@ import { isSameList, unique } from '../../std/lists.ts'
 import { containerConfigOf } from '../deploy/calls/container-config.ts'
 import { serviceBackends } from '../deploy/calls/resolve.ts'
 import { classifyImage } from '../load/prepare/image-class.ts'
-import type { ManifestIndex } from '../model/inventory.ts'
-import type { Workload } from '../model/workload.ts'
+import type { ManifestIndex } from '../model/objects/inventory.ts'
+import type { Workload } from '../model/objects/workload.ts'
 import { ownPortSetting } from '../rules/lints/configured-ports.ts'
 
 export interface PortRule {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { type Config, DEFAULT_CONFIG } from '../model/config.ts'
-import { findingText } from '../model/finding.ts'
-import { SCENARIO_NAMES } from '../model/scenario-result.ts'
+import { type Config, DEFAULT_CONFIG } from '../model/applications/config.ts'
+import { findingText } from '../model/findings/finding.ts'
+import { SCENARIO_NAMES } from '../model/runs/scenario-result.ts'
 import { type ConfigInput, type ReadConfigOptions, readConfig } from './read.ts'
 
 function configOf(input: string | ConfigInput, path?: string): Config {

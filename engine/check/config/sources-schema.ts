@@ -1,7 +1,7 @@
 /** The schema of `sources` in `kubefold.yaml`. */
 import * as z from 'zod'
 import { dnsLabel } from '../../api/validate/formats.ts'
-import type { SourceConfig } from '../model/config.ts'
+import type { SourceConfig } from '../model/applications/config.ts'
 import { reject } from '../schema/problems.ts'
 import { formatted } from '../schema/scalars.ts'
 

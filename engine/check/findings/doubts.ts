@@ -1,5 +1,5 @@
 /** The doubts and the questions that several rules and lints share. */
-import type { Doubt, Question } from '../model/doubt.ts'
+import type { Doubt, Question } from '../model/findings/doubt.ts'
 
 /** A doubt about what the cluster or an image has besides the input. */
 export const unseen = (reason: string, question?: Question): Doubt => ({

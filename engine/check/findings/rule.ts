@@ -5,7 +5,7 @@
  * The text is only compared, to tell whether two findings are the same, and searched for the user's own names and values. Text from Helm,
  * the API server or a parser becomes typed fields in a file whose header names the source of that text. `own-text.test.ts` checks this.
  */
-import type { OptionalDoubt } from '../model/doubt.ts'
+import type { OptionalDoubt } from '../model/findings/doubt.ts'
 import {
   type Cause,
   type Finding,
@@ -13,8 +13,8 @@ import {
   PACKAGED_LINE,
   type Place,
   type Severity,
-} from '../model/finding.ts'
-import { withDoubts } from '../model/grade.ts'
+} from '../model/findings/finding.ts'
+import { withDoubts } from '../model/findings/grade.ts'
 
 /** What a run must do before the rule can report anything: simulate, compare with `--base`, use `--search-values` or `--fetch-images`, or run a Check. */
 export type Requirement = 'simulation' | 'base' | 'search-values' | 'fetch-images' | 'check-file'

@@ -4,8 +4,8 @@
  */
 import type { Schema } from '../../api/custom/structural.ts'
 import { lazyTable } from '../../std/cache.ts'
-import { type GitOpsToolName, KNOWN_GITOPS_TOOLS, type MinorVersion } from '../model/gitops-version.ts'
-import type { BundledKind } from '../model/kind-schema.ts'
+import { type GitOpsToolName, KNOWN_GITOPS_TOOLS, type MinorVersion } from '../model/versions/gitops-version.ts'
+import type { BundledKind } from '../model/versions/kind-schema.ts'
 import generated from './gitops-schemas.generated.json' with { type: 'json' }
 
 type SchemaNode = Omit<Schema, 'properties' | 'items' | 'additionalProperties'> & {

@@ -10,7 +10,7 @@
  */
 import { lazy, lazyTable } from '../../std/cache.ts'
 import { getOwn } from '../../std/own.ts'
-import type { AvailabilityByVersion, KindAvailability } from '../model/availability.ts'
+import type { AvailabilityByVersion, KindAvailability } from '../model/versions/availability.ts'
 import generated from './kubernetes-versions.generated.json' with { type: 'json' }
 
 export interface FieldAvailability {

@@ -4,7 +4,7 @@
  */
 import { TLS_ACME_ANNOTATION } from '../../api/well-known-names.ts'
 import { type JsonObject, type JsonValue, jsonAtPath, jsonKeysAt, jsonListAt } from '../../std/json-value.ts'
-import { writtenAnnotation } from '../model/metadata.ts'
+import { writtenAnnotation } from '../model/objects/metadata.ts'
 import type { KindRow } from './row.ts'
 
 export interface ObjectProducer extends KindRow {

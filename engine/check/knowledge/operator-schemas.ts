@@ -7,7 +7,7 @@
  */
 import type { Schema } from '../../api/custom/structural.ts'
 import { lazy, lazyTable } from '../../std/cache.ts'
-import type { BundledKind } from '../model/kind-schema.ts'
+import type { BundledKind } from '../model/versions/kind-schema.ts'
 import generated from './operator-schemas.generated.json' with { type: 'json' }
 
 const LEAVES: Readonly<Record<string, Schema>> = {

@@ -1,6 +1,6 @@
 /** Kinds that a command-line tool reads, in API groups that clusters also serve. Discovery skips these documents. */
 import type { JsonObject } from '../../std/json-value.ts'
-import { writtenMetadata } from '../model/metadata.ts'
+import { writtenMetadata } from '../model/objects/metadata.ts'
 import type { KnowledgeRow } from './row.ts'
 
 export interface ToolDocument extends KnowledgeRow {

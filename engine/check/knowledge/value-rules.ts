@@ -7,7 +7,7 @@
  */
 import type { JsonObject, JsonValue } from '../../std/json-value.ts'
 import { isMap } from '../../std/json-value.ts'
-import type { FieldPath } from '../model/identity.ts'
+import type { FieldPath } from '../model/objects/identity.ts'
 import type { KnowledgeRow } from './row.ts'
 
 export interface ValueRule extends KnowledgeRow {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../model/config.ts'
+import { DEFAULT_CONFIG } from '../model/applications/config.ts'
 import { layoutOf } from './discovery/fixtures.ts'
 import { chartAt, tree, yaml } from './fixtures.ts'
 import { loadEnvironment, loadRevision } from './revision.ts'

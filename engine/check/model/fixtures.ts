@@ -1,9 +1,9 @@
 /** Builders of manifests, findings and reports for tests. Each takes the fields that matter to the test. */
 import { parse } from 'yaml'
-import type { Finding, Place } from './finding.ts'
-import type { Manifest } from './manifest.ts'
-import type { ApplicationResult, ObjectResult, Report } from './report.ts'
-import { MASK, type Secrets } from './secrets.ts'
+import type { Finding, Place } from './findings/finding.ts'
+import type { Manifest } from './objects/manifest.ts'
+import { MASK, type Secrets } from './objects/secrets.ts'
+import type { ApplicationResult, ObjectResult, Report } from './results/report.ts'
 
 export const PLACE: Place = { file: 'app.yaml', line: 1, column: 1 }
 

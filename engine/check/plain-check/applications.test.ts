@@ -4,7 +4,7 @@ import '../../parts/index.ts'
 import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { application, fluxKustomization, manifest } from '../changes/fixtures.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
-import { nameOf } from '../model/identity.ts'
+import { nameOf } from '../model/objects/identity.ts'
 import { mapApplications } from './applications.ts'
 
 const WEB = readManifests(deployment().replace('{name: web}', '{name: web, namespace: shop}'), 'web.yaml').manifests[0]

@@ -1,10 +1,10 @@
 /** Checks the manifests of one file with default settings, for the checker page of the course. */
 
 import { counted } from '../../std/plural.ts'
-import type { Assumption } from '../model/assumption.ts'
-import { DEFAULT_CONFIG } from '../model/config.ts'
-import type { Finding } from '../model/finding.ts'
-import type { Manifest } from '../model/manifest.ts'
+import { DEFAULT_CONFIG } from '../model/applications/config.ts'
+import type { Finding } from '../model/findings/finding.ts'
+import type { Assumption } from '../model/objects/assumption.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
 import { checkApplication } from './application.ts'
 
 export interface ManifestsResult {

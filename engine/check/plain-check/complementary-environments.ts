@@ -8,10 +8,10 @@ import { stageIn } from '../../links/names/stage.ts'
 import { lazy, lazyTable } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { type ClusterQueries, queriesOf } from '../load/references/cluster-queries.ts'
-import type { Application } from '../model/application.ts'
-import { groupOf, kindOf, titleOf } from '../model/identity.ts'
-import { indexManifests } from '../model/inventory.ts'
-import type { Manifest } from '../model/manifest.ts'
+import type { Application } from '../model/applications/application.ts'
+import { groupOf, kindOf, titleOf } from '../model/objects/identity.ts'
+import { indexManifests } from '../model/objects/inventory.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
 
 /** Each part may repeat its Namespace and the source that it is read from. */
 const isRepeatable = (manifest: Manifest): boolean =>

@@ -9,9 +9,9 @@ import { lazy } from '../../std/cache.ts'
 import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import { peerFinder, type SameClusterApplications } from '../load/environments.ts'
 import { type ClusterQueries, queriesOf } from '../load/references/cluster-queries.ts'
-import type { Application } from '../model/application.ts'
-import { indexManifests } from '../model/inventory.ts'
-import type { Manifest } from '../model/manifest.ts'
+import type { Application } from '../model/applications/application.ts'
+import { indexManifests } from '../model/objects/inventory.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
 import { complementFinder } from './complementary-environments.ts'
 
 export type OtherApplicationsContext = Pick<

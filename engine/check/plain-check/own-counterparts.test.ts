@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { checkFiles } from '../../../tests/helpers/check-files.ts'
-import { isUnconfirmed } from '../model/grade.ts'
+import { isUnconfirmed } from '../model/findings/grade.ts'
 import { allFindings } from '../report/results/findings.ts'
 import { claim, database, deployment, mountingClaim, named, secret, yamlOf } from '../rules/fixtures.ts'
 

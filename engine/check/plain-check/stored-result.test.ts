@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { memoryCache } from '../../../tests/helpers/memory-cache.ts'
-import { memoryFiles } from '../model/file-tree.ts'
+import { memoryFiles } from '../model/files/file-tree.ts'
+import { withDoubts } from '../model/findings/grade.ts'
 import { aFinding } from '../model/fixtures.ts'
-import { withDoubts } from '../model/grade.ts'
 import { startRecording } from '../queries/recording.ts'
 import { mayRestOnGuess, storedResult } from './stored-result.ts'
 

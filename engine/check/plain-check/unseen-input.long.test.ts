@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { checkFiles, findingsText } from '../../../tests/helpers/check-files.ts'
 import { deployment, service } from '../../../tests/helpers/check-fixtures.ts'
-import { isUnconfirmed } from '../model/grade.ts'
+import { isUnconfirmed } from '../model/findings/grade.ts'
 import { allAssumptions, allFindings } from '../report/results/findings.ts'
 
 const object = (apiVersion: string, kind: string, metadata: string, body = '') =>

@@ -1,8 +1,8 @@
 /** A key has the objects of manifests, but not their places. A stored result therefore depends on the files that it names. */
 import { distinctBy } from '../../std/lists.ts'
-import type { SourceBase } from '../model/base.ts'
-import { type FileTree, isFile } from '../model/file-tree.ts'
-import type { QueryInputs } from '../model/query-store.ts'
+import { type FileTree, isFile } from '../model/files/file-tree.ts'
+import type { QueryInputs } from '../model/files/query-store.ts'
+import type { SourceBase } from '../model/results/base.ts'
 
 /** The end of a place that a message cites, such as `apps/web.yaml:12` or `apps/Kustomization:3:1`. */
 const LINE_NUMBER = /(?<=\.(?:ya?ml|json|tpl)):\d+|:\d+:\d+/g

@@ -1,7 +1,7 @@
 /** Records what is asked of an input, and asks it again. This is the only wrapper that observes the reads of a `FileTree`. */
 import { isObject } from '../../std/json-value.ts'
-import type { FileInfo, FileTree, ReadPurpose } from '../model/file-tree.ts'
-import type { QueryInputs, Question, Read, Reads } from '../model/query-store.ts'
+import type { FileInfo, FileTree, ReadPurpose } from '../model/files/file-tree.ts'
+import type { QueryInputs, Question, Read, Reads } from '../model/files/query-store.ts'
 import { isSameData } from './same-data.ts'
 
 type Method = (...parameters: readonly unknown[]) => unknown

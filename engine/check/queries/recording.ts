@@ -1,7 +1,8 @@
 /** Records all that a run reads from its two revisions, so that its output and the results of its applications can be stored. */
-import type { Base } from '../model/base.ts'
-import type { FileTree } from '../model/file-tree.ts'
-import type { QueryInputs, Read, Recording, ResultCache } from '../model/query-store.ts'
+
+import type { FileTree } from '../model/files/file-tree.ts'
+import type { QueryInputs, Read, Recording, ResultCache } from '../model/files/query-store.ts'
+import type { Base } from '../model/results/base.ts'
 import { addRead, isSameAnswer, newReads, observedInputs } from './reads.ts'
 import { withQueryStore } from './store.ts'
 

@@ -1,8 +1,8 @@
 /** The questions of a stored query are written to the disk, so this decides whether they may hold a secret. */
 import { unique } from '../../std/lists.ts'
-import { segmentsOf } from '../model/paths.ts'
-import type { Read } from '../model/query-store.ts'
-import { isShortWord, type Secrets } from '../model/secrets.ts'
+import { segmentsOf } from '../model/files/paths.ts'
+import type { Read } from '../model/files/query-store.ts'
+import { isShortWord, type Secrets } from '../model/objects/secrets.ts'
 import { isFailure } from './reads.ts'
 
 /** The user name or the query string of a URL may be a token. A path that was made from a URL has only one slash. */

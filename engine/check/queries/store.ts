@@ -14,8 +14,8 @@
  * masked results and the output of a whole run. It never decides what is rendered.
  */
 import { optimizationsEnabled } from '../../std/cache.ts'
-import type { FileTree } from '../model/file-tree.ts'
-import type { Memo, QueryInputs, QueryStore, Read } from '../model/query-store.ts'
+import type { FileTree } from '../model/files/file-tree.ts'
+import type { Memo, QueryInputs, QueryStore, Read } from '../model/files/query-store.ts'
 import { addRead, haveSameAnswers, newReads, observedInputs } from './reads.ts'
 import { isSameData } from './same-data.ts'
 

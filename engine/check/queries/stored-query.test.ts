@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { memoryCache } from '../../../tests/helpers/memory-cache.ts'
-import { memoryFiles } from '../model/file-tree.ts'
+import { memoryFiles } from '../model/files/file-tree.ts'
 import { startRecording } from './recording.ts'
 import { askStored } from './stored-query.ts'
 

@@ -1,7 +1,7 @@
 /** Queries whose result is plain data without secrets, and can therefore be kept between runs, such as the result of an application. */
 import { unlessFailing } from '../../std/unless-failing.ts'
-import type { QueryInputs, QueryStore, Read, Recording } from '../model/query-store.ts'
-import type { Secrets } from '../model/secrets.ts'
+import type { QueryInputs, QueryStore, Read, Recording } from '../model/files/query-store.ts'
+import type { Secrets } from '../model/objects/secrets.ts'
 import { readNamedFiles } from './named-files.ts'
 import { addRead, newReads, observedInputs } from './reads.ts'
 import { loadStored, saveStored } from './stored.ts'

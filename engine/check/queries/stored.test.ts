@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { memoryCache } from '../../../tests/helpers/memory-cache.ts'
 import { secretsOf } from '../load/secrets/secrets.ts'
-import { memoryFiles } from '../model/file-tree.ts'
+import { memoryFiles } from '../model/files/file-tree.ts'
 import { newReads, observedInputs } from './reads.ts'
 import { startRecording } from './recording.ts'
 import { loadStored, saveStored } from './stored.ts'

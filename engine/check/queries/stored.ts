@@ -3,9 +3,9 @@
  * their answers. No answer is stored, not even as a digest: that of a small file would let its secret be guessed without the rest of
  * the input.
  */
-import { type FileTree, isFile } from '../model/file-tree.ts'
-import type { QueryInputs, Question, Read, ResultCache } from '../model/query-store.ts'
-import type { Secrets } from '../model/secrets.ts'
+import { type FileTree, isFile } from '../model/files/file-tree.ts'
+import type { QueryInputs, Question, Read, ResultCache } from '../model/files/query-store.ts'
+import type { Secrets } from '../model/objects/secrets.ts'
 import { askAgain, comparableAnswer } from './reads.ts'
 import { withoutContents } from './recording.ts'
 import { mayRevealSecret } from './secret-questions.ts'

@@ -1,12 +1,12 @@
 /** The top level of `kubefold risks`. It examines each application of the input, and applies the user's exceptions to the risks. */
 
 import { unique } from '../../std/lists.ts'
-import { type Application, leavesInputUnread } from '../model/application.ts'
-import type { FileTree } from '../model/file-tree.ts'
-import type { RiskReport } from '../model/risk-report.ts'
-import { NOT_TESTED_RULE } from '../model/risk-rule.ts'
-import type { RiskRun } from '../model/risk-run.ts'
-import type { Secrets } from '../model/secrets.ts'
+import { type Application, leavesInputUnread } from '../model/applications/application.ts'
+import type { FileTree } from '../model/files/file-tree.ts'
+import { NOT_TESTED_RULE } from '../model/findings/risk-rule.ts'
+import type { Secrets } from '../model/objects/secrets.ts'
+import type { RiskReport } from '../model/risks/risk-report.ts'
+import type { RiskRun } from '../model/risks/risk-run.ts'
 import { maskResult } from '../report/mask/mask-results.ts'
 import { applicationLabel, hasWorkload } from './choose.ts'
 import { type Examinations, examinationsOf, type RiskOptions } from './examinations.ts'

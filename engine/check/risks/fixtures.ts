@@ -1,5 +1,5 @@
 /** Plain data for the tests of the decisions behind `kubefold risks`. */
-import type { Harm } from '../model/risk-report.ts'
+import type { Harm } from '../model/risks/risk-report.ts'
 
 export const outage = (share: number, seconds: number, more: Partial<Harm> = {}): Harm => ({
   type: 'outage',

@@ -2,10 +2,10 @@
 import { sum } from '../../std/lists.ts'
 import { tooLargeRule } from '../findings/cluster/too-large.ts'
 import { createFinding } from '../findings/rule.ts'
-import type { Finding } from '../model/finding.ts'
-import { locationIn } from '../model/identity.ts'
-import { indexManifests } from '../model/inventory.ts'
-import type { Manifest } from '../model/manifest.ts'
+import type { Finding } from '../model/findings/finding.ts'
+import { locationIn } from '../model/objects/identity.ts'
+import { indexManifests } from '../model/objects/inventory.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
 import { MAX_PODS } from '../plain-check/application.ts'
 
 /**

@@ -1,9 +1,9 @@
 /** Answers questions about the old revision of an application. It is simulated only once an answer needs that. */
 
 import { jsonEquals } from '../../std/json-value.ts'
-import type { ApplicationModel } from '../model/application-model.ts'
-import { titleOf } from '../model/identity.ts'
-import type { ExperimentResult, TableRow } from '../model/risk-report.ts'
+import { titleOf } from '../model/objects/identity.ts'
+import type { ApplicationModel } from '../model/risks/application-model.ts'
+import type { ExperimentResult, TableRow } from '../model/risks/risk-report.ts'
 import { counterpartsOf } from './gate/counterparts.ts'
 import { dependsOnPlacement, isOldHarm, type SeenHarm } from './gate/old-harm.ts'
 import { haveSameLayout, modelOutline } from './gate/same-layout.ts'

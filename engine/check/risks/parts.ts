@@ -5,12 +5,12 @@
 import { scaleTargetTitle } from '../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler, PodDisruptionBudget, Service } from '../../api/types.generated.ts'
 import { referencesByNameOf } from '../load/references/edges.ts'
-import type { ApplicationModel } from '../model/application-model.ts'
-import type { Config } from '../model/config.ts'
-import { titleOf } from '../model/identity.ts'
-import { indexManifests, type ManifestIndex } from '../model/inventory.ts'
-import type { Manifest } from '../model/manifest.ts'
-import { lookupKey, type Workload } from '../model/workload.ts'
+import type { Config } from '../model/applications/config.ts'
+import { titleOf } from '../model/objects/identity.ts'
+import { indexManifests, type ManifestIndex } from '../model/objects/inventory.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
+import { lookupKey, type Workload } from '../model/objects/workload.ts'
+import type { ApplicationModel } from '../model/risks/application-model.ts'
 
 export interface Part {
   readonly model: ApplicationModel

@@ -1,9 +1,9 @@
 /** Sums up the experiments in a table of workloads by operations. */
 import { groupBy } from '../../std/group-by.ts'
-import type { ModelWorkload } from '../model/application-model.ts'
-import type { Finding } from '../model/finding.ts'
-import { type NotApplicable, OPERATION_NAMES, type OperationName } from '../model/risk-operations.ts'
-import type { ExperimentResult, RiskReport, TableCell, TableRow } from '../model/risk-report.ts'
+import type { Finding } from '../model/findings/finding.ts'
+import type { ModelWorkload } from '../model/risks/application-model.ts'
+import { type NotApplicable, OPERATION_NAMES, type OperationName } from '../model/risks/risk-operations.ts'
+import type { ExperimentResult, RiskReport, TableCell, TableRow } from '../model/risks/risk-report.ts'
 import { byHarm } from './run/harm.ts'
 import type { WorkloadResult } from './run/workload-result.ts'
 

@@ -4,9 +4,9 @@
  * The key of an entry names either one rule, as in `latest-tag: error`, or a group of rules. The only group is `malfunctions`, which stands
  * for the rules whose warnings say that part of an application will not work (`config/malfunctions.ts`).
  */
-import type { Config, SeveritySetting } from '../model/config.ts'
-import type { Finding } from '../model/finding.ts'
-import { levelOf } from '../model/finding-level.ts'
+import type { Config, SeveritySetting } from '../model/applications/config.ts'
+import type { Finding } from '../model/findings/finding.ts'
+import { levelOf } from '../model/findings/finding-level.ts'
 import { canonicalRule } from './registry.ts'
 import { rulesCovering } from './rule-names.ts'
 

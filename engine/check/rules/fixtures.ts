@@ -3,7 +3,7 @@
 import { applyManifests } from '../deploy/apply/apply.ts'
 import { NO_NODES, startCluster } from '../deploy/apply/start.ts'
 import { readManifests } from '../load/files/read-manifests.ts'
-import type { Manifest } from '../model/manifest.ts'
+import type { Manifest } from '../model/objects/manifest.ts'
 
 export interface Fields {
   readonly metadata?: object

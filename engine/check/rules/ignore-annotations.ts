@@ -7,9 +7,9 @@ import {
   invalidIgnoreAnnotationRule,
 } from '../findings/config/invalid-ignore-annotation.ts'
 import { createFinding } from '../findings/rule.ts'
-import type { AppliedManifest } from '../model/applied-manifest.ts'
-import type { Finding } from '../model/finding.ts'
-import { locationIn } from '../model/identity.ts'
+import type { Finding } from '../model/findings/finding.ts'
+import type { AppliedManifest } from '../model/objects/applied-manifest.ts'
+import { locationIn } from '../model/objects/identity.ts'
 import { lintNames, type NamedLint } from './lints/lints.ts'
 import { isKnownRule, RULE_NAMES } from './rule-names.ts'
 

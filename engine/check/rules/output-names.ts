@@ -3,8 +3,8 @@
  * `scenario/drain` and the former name of a lint.
  */
 
-import type { Finding } from '../model/finding.ts'
-import { isScenarioRule } from '../model/scenario-rule.ts'
+import type { Finding } from '../model/findings/finding.ts'
+import { isScenarioRule } from '../model/findings/scenario-rule.ts'
 import { lintNamed } from './lints/lints.ts'
 
 export interface OutputNames {

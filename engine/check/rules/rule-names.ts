@@ -1,8 +1,8 @@
 /** The rule names that kubefold.yaml, ignore annotations and baseline files may use. */
 import { checkTimeBudgetRule } from '../findings/checks/check-time-budget.ts'
 import type { Requirement } from '../findings/rule.ts'
-import type { Finding } from '../model/finding.ts'
-import { isScenarioRule } from '../model/scenario-rule.ts'
+import type { Finding } from '../model/findings/finding.ts'
+import { isScenarioRule } from '../model/findings/scenario-rule.ts'
 import { canonicalRule, RULES, ruleNamed } from './registry.ts'
 
 /** Names that no finding has any more, with what they needed to run. Files that use them stay valid. */

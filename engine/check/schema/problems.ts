@@ -7,7 +7,7 @@ import { didYouMean } from '../../std/did-you-mean.ts'
 import { fieldPathText } from '../../std/field-path.ts'
 import { getOwn } from '../../std/own.ts'
 import { joinWords } from '../../std/sentences.ts'
-import type { Finding } from '../model/finding.ts'
+import type { Finding } from '../model/findings/finding.ts'
 import {
   allowedValues,
   flowText,

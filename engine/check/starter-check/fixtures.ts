@@ -1,7 +1,7 @@
 /** The first Check for some objects, on two nodes. */
 import { readConfig } from '../config/read.ts'
-import type { Config } from '../model/config.ts'
-import { memoryFiles } from '../model/file-tree.ts'
+import type { Config } from '../model/applications/config.ts'
+import { memoryFiles } from '../model/files/file-tree.ts'
 import { generateStarter } from './starter-check.ts'
 
 export const textOf = (objects: readonly object[]) => objects.map((one) => JSON.stringify(one)).join('\n---\n')

@@ -2,11 +2,11 @@
 
 import { unique } from '../../std/lists.ts'
 import { isWithin } from '../../std/paths.ts'
-import { type Application, leavesInputUnread } from '../model/application.ts'
-import type { SourceConfig } from '../model/config.ts'
-import type { FileTree } from '../model/file-tree.ts'
-import { indexManifests } from '../model/inventory.ts'
-import { namedFlag } from '../model/set-flags.ts'
+import { type Application, leavesInputUnread } from '../model/applications/application.ts'
+import type { SourceConfig } from '../model/applications/config.ts'
+import type { FileTree } from '../model/files/file-tree.ts'
+import { namedFlag } from '../model/files/set-flags.ts'
+import { indexManifests } from '../model/objects/inventory.ts'
 
 /**
  * Returns the applications that a Check can load and that have a workload. The best comes first: one that loads without

@@ -11,8 +11,8 @@ import { doubleQuotedYaml, flowYaml, yamlScalar } from '../../std/flow-yaml.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import { shellWord } from '../../std/shell-word.ts'
-import type { SourceConfig } from '../model/config.ts'
-import type { Workload } from '../model/workload.ts'
+import type { SourceConfig } from '../model/applications/config.ts'
+import type { Workload } from '../model/objects/workload.ts'
 
 type Lines = readonly string[]
 

@@ -5,8 +5,8 @@ import { HOME } from '../../cluster/terminal/terminal.ts'
 import { checkYaml, configMapYaml } from '../checks/fixtures.ts'
 import { sourceOptionsOf } from '../checks/playback/source.ts'
 import { runCheck } from '../checks/run-check.ts'
-import { summarizeCheck } from '../model/check-result.ts'
-import { isFolder, memoryFiles } from '../model/file-tree.ts'
+import { isFolder, memoryFiles } from '../model/files/file-tree.ts'
+import { summarizeCheck } from '../model/results/check-result.ts'
 import { kubefold, runKubefold } from './command.ts'
 
 const expecting = (expectation: string) => checkYaml(`duration: 1s, expect: [{${expectation}}]`)

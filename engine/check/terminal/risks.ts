@@ -1,8 +1,8 @@
 /** Implements `kubefold risks` in the terminal of the course. It writes no file. */
 import type { CommandResult } from '../../shell/command.ts'
 import { pathArgument } from '../../std/shell-word.ts'
-import type { FileTree } from '../model/file-tree.ts'
-import { hasOneTestedApplication } from '../model/risk-run.ts'
+import type { FileTree } from '../model/files/file-tree.ts'
+import { hasOneTestedApplication } from '../model/risks/risk-run.ts'
 import { firstCheckStep, runText } from '../report/risks/run-text.ts'
 import { runStatements } from '../report/risks/run-wording.ts'
 import { verdictOfRisks } from '../report/risks/verdict.ts'

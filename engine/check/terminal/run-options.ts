@@ -3,9 +3,9 @@
 import { findConfigIn, type HostPaths } from '../config/find.ts'
 import { loadConfigFile } from '../config/load.ts'
 import { DEFAULT_TIMEOUT } from '../deploy/cluster/deploy.ts'
-import { type Config, DEFAULT_CONFIG } from '../model/config.ts'
-import type { FileTree } from '../model/file-tree.ts'
-import { relative } from '../model/paths.ts'
+import { type Config, DEFAULT_CONFIG } from '../model/applications/config.ts'
+import type { FileTree } from '../model/files/file-tree.ts'
+import { relative } from '../model/files/paths.ts'
 import type { RunOptions } from '../options.ts'
 
 export const DEFAULT_SEED = 1

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { noFiles, textFile } from '../../images/file-tree.ts'
 import '../../parts/index.ts'
 import { setSorted } from '../../std/sorted.ts'
-import { MASK } from '../model/secrets.ts'
+import { MASK } from '../model/objects/secrets.ts'
 import { runSearchCommand } from './search-command.ts'
 
 const PASSWORD = 'hunter2-of-the-shop'

@@ -12,7 +12,7 @@
  */
 
 import type { CheckFile } from '../../check/checks/file/check-file.ts'
-import type { ExpectationResult } from '../../check/model/check-result.ts'
+import type { ExpectationResult } from '../../check/model/results/check-result.ts'
 import type { World } from '../../cluster/world.ts'
 import { descriptionOfProperty, type PropertyViolation } from '../../search/property.ts'
 import { type PropertyRun, recover, startRun } from '../../search/property-run.ts'

@@ -2,7 +2,7 @@
  * The time axis. It gives room to what happens instead of to the time that passes, so a violation of 200 ms stays visible in a run of ten
  * minutes. A knot is a time that matters, and time is linear between two knots. A position is a percentage of the axis.
  */
-import type { Marker, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { Marker, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { roughTime } from './parts.ts'
 import { lastFrameOf, openingFrame, periodsOf, violationFrameOf, violationPeriodOf } from './run.ts'

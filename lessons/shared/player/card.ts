@@ -1,7 +1,7 @@
 /** The frame of a player: a title with its verdict, one sentence, a picture, a chart, and a row of controls. More puts the panes in place of the picture. */
 import { type ComponentChildren, h, type VNode } from 'preact'
 import { useRef, useState } from 'preact/hooks'
-import type { PropertyState } from '#engine/check/model/recorded-run.ts'
+import type { PropertyState } from '#engine/check/model/runs/recorded-run.ts'
 import type { Language } from '#engine/diagnosis/text/cause-text.ts'
 import { el, prose } from '../markup.ts'
 import { withoutBackticks } from './parts.ts'

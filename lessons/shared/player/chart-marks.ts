@@ -1,6 +1,6 @@
 /** The steps and the faults below the chart of a run. */
 import { type ComponentChildren, h } from 'preact'
-import type { Marker, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { Marker, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import { boldWidth } from '../drawing/sizes.ts'
 import { type Axis, instantOfMarker } from './axis.ts'
 import { percent, withoutBackticks } from './parts.ts'

@@ -1,6 +1,6 @@
 /** What the card leaves out: the whole cause, the cure, and every property with its values at the cursor. */
 import { type ComponentChildren, h } from 'preact'
-import type { Cure, MeasuredValue, PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { Cure, MeasuredValue, PropertyTrack, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import { el, prose } from '../markup.ts'
 import { expectationsOf, propertyStateAt } from './run.ts'
 import { proseWithPods } from './short-names.ts'

@@ -1,5 +1,5 @@
 /** Adds the actors of a run to the drawing of one frame, with what they do and wait for at one time. */
-import { stateAt } from '#engine/check/model/run-frames.ts'
+import { stateAt } from '#engine/check/model/runs/run-frames.ts'
 import type { Subject } from '#engine/cluster/acts/act.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import type { ActListProps } from '../drawing/acts/act-list.ts'

@@ -1,5 +1,5 @@
 /** Shows what each fault of a run does to its target, where the state of a Pod or a node does not say so. */
-import type { Marker, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { Marker, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Language } from '#engine/diagnosis/text/cause-text.ts'
 import { distinctBy } from '#engine/std/lists.ts'
 import type { Box, Link } from '../drawing/model.ts'

@@ -1,5 +1,5 @@
 /** The nodes of a run in one frame, with their Pods. */
-import { type NodeState, stateAt, type Track } from '#engine/check/model/run-frames.ts'
+import { type NodeState, stateAt, type Track } from '#engine/check/model/runs/run-frames.ts'
 import { groupBy } from '#engine/std/group-by.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 import type { Area } from '../drawing/model.ts'

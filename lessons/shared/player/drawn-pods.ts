@@ -1,5 +1,5 @@
 /** One Pod of a run in one frame. It has the shared word for its state, and a remark if that word does not tell the whole truth. */
-import { type NodeState, type PodState, type RunFrames, stateAt } from '#engine/check/model/run-frames.ts'
+import { type NodeState, type PodState, type RunFrames, stateAt } from '#engine/check/model/runs/run-frames.ts'
 import { memoize } from '#engine/std/cache.ts'
 import { distinctBy } from '#engine/std/lists.ts'
 import type { Box, Tone } from '../drawing/model.ts'

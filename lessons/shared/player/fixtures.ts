@@ -1,6 +1,6 @@
 /** A recorded run for tests. */
-import type { PropertyState, RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { Track } from '#engine/check/model/run-frames.ts'
+import type { PropertyState, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import type { Track } from '#engine/check/model/runs/run-frames.ts'
 
 /** It takes ten minutes, and is broken for 200 ms. `text` stands wherever a user's text can. */
 export function brokenRun(text = 'web'): RecordedRun {

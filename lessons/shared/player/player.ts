@@ -4,7 +4,7 @@
  */
 import { type ComponentChildren, h } from 'preact'
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import type { RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
+import type { RecordedRun, RunOrigin } from '#engine/check/model/runs/recorded-run.ts'
 import { el, prose } from '../markup.ts'
 import { axisOf, nearestFrame } from './axis.ts'
 import { Card, type CardProps } from './card.ts'

@@ -1,5 +1,5 @@
 /** Gives each Pod a slot on its node for as long as it is there, so that nothing moves when the reader goes to another frame. */
-import type { PodState, RunFrames, Track } from '#engine/check/model/run-frames.ts'
+import type { PodState, RunFrames, Track } from '#engine/check/model/runs/run-frames.ts'
 import { memoize } from '#engine/std/cache.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
 

@@ -1,6 +1,6 @@
 /** Chooses the few actors that matter for a recorded run, and numbers their acts. The choice is the same in every frame. */
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { Involvement, RunActivity } from '#engine/check/model/run-activity.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import type { Involvement, RunActivity } from '#engine/check/model/runs/run-activity.ts'
 import type { Act, Actor, Subject, Wait, WaitReason } from '#engine/cluster/acts/act.ts'
 import { unique } from '#engine/std/lists.ts'
 import type { Millis } from '#engine/std/time.ts'

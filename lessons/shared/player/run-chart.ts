@@ -1,7 +1,7 @@
 /** The chart of one property, with its threshold or deadline, and the periods in which it is broken. It is also the slider for the time. */
 import { type ComponentChildren, h } from 'preact'
 import { useRef } from 'preact/hooks'
-import type { PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { PropertyTrack, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { clamp, textWidth } from '../drawing/sizes.ts'
 import { el, prose } from '../markup.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { playPlan } from '#engine/check/checks/playback/play.ts'
 import { fault, ONE_READY, PLAN, STORIES, sourceOf, web } from '#engine/check/checks/playback/story/fixtures.ts'
-import { measureOf } from '#engine/check/model/run-measure.ts'
+import { measureOf } from '#engine/check/model/runs/run-measure.ts'
 import '#engine/parts/index.ts'
 import { layoutOf } from '../drawing/layout.ts'
 import { itemsOf, shapeOfItem } from '../drawing/model.ts'

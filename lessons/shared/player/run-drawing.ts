@@ -1,6 +1,6 @@
 /** Translates one frame of a run to a drawing. Whatever the run ever has keeps its place in every frame. */
-import type { RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
-import { type PartState, stateAt, type Track } from '#engine/check/model/run-frames.ts'
+import type { RecordedRun, Sentence } from '#engine/check/model/runs/recorded-run.ts'
+import { type PartState, stateAt, type Track } from '#engine/check/model/runs/run-frames.ts'
 import type { Language } from '#engine/diagnosis/text/cause-text.ts'
 import { groupBy } from '#engine/std/group-by.ts'
 import { type Area, type Box, type Drawing, itemsOf, type Link } from '../drawing/model.ts'

@@ -1,5 +1,5 @@
 /** What the player derives from a recorded run. */
-import type { PropertyState, PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { PropertyState, PropertyTrack, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
 
 export const lastFrameOf = ({ frames }: RecordedRun): number => frames.times.length - 1

@@ -1,6 +1,6 @@
 /** What the chart of a property plots: the number or the answer that it measures, or else its state. */
-import type { MeasuredValue, PropertyState, PropertyTrack } from '#engine/check/model/recorded-run.ts'
-import { measureOf } from '#engine/check/model/run-measure.ts'
+import type { MeasuredValue, PropertyState, PropertyTrack } from '#engine/check/model/runs/recorded-run.ts'
+import { measureOf } from '#engine/check/model/runs/run-measure.ts'
 import { countTicks } from '../format.ts'
 import type { PlayerStrings } from './strings.ts'
 

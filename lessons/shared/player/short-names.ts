@@ -1,7 +1,7 @@
 /** Gives each Pod with a generated name a short one, such as `web A`, which is the same in sentences, marks and the drawing. */
 import { type ComponentChildren, h } from 'preact'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { RunFrames } from '#engine/check/model/run-frames.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import type { RunFrames } from '#engine/check/model/runs/run-frames.ts'
 import { memoize } from '#engine/std/cache.ts'
 import { groupBy } from '#engine/std/group-by.ts'
 import { podLetters } from '../drawing/pod-letters.ts'

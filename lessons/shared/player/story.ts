@@ -1,5 +1,5 @@
 /** The heading of a run: its verdict, what broke, and why. */
-import type { PropertyTrack, RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
+import type { PropertyTrack, RecordedRun, RunOrigin } from '#engine/check/model/runs/recorded-run.ts'
 import type { Language } from '#engine/diagnosis/text/cause-text.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { timeText } from './parts.ts'

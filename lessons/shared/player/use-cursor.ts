@@ -1,6 +1,6 @@
 /** Where the reader is in a run, and the ways to move: to a frame, from moment to moment, or by playing. */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
 import { prefersReducedMotion } from '../reduced-motion.ts'
 import { instantOf, timeOnClock } from './axis.ts'

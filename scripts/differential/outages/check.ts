@@ -4,9 +4,9 @@ import { inputSource } from '../../../engine/check/checks/inputs/input-source.ts
 import { inputsFor } from '../../../engine/check/checks/inputs/inputs.ts'
 import { runCheck } from '../../../engine/check/checks/run-check.ts'
 import { readManifests } from '../../../engine/check/load/files/read-manifests.ts'
-import type { CheckResult } from '../../../engine/check/model/check-result.ts'
-import { memoryFiles } from '../../../engine/check/model/file-tree.ts'
-import { findingText } from '../../../engine/check/model/finding.ts'
+import { memoryFiles } from '../../../engine/check/model/files/file-tree.ts'
+import { findingText } from '../../../engine/check/model/findings/finding.ts'
+import type { CheckResult } from '../../../engine/check/model/results/check-result.ts'
 import { type Millis, seconds } from '../../../engine/std/time.ts'
 import { clientPodOf, manifestsOf } from './manifests.ts'
 import {

@@ -1,6 +1,6 @@
 /** Merges the releases into the table that engine/check/knowledge/kubernetes-versions.ts describes. */
 import { VALUE_RULES } from '../../../engine/check/knowledge/value-rules.ts'
-import { OLDEST_MINOR, SIMULATED_MINOR } from '../../../engine/check/model/kubernetes-version.ts'
+import { OLDEST_MINOR, SIMULATED_MINOR } from '../../../engine/check/model/versions/kubernetes-version.ts'
 import { FIELD_GATES, KEPT_DESPITE_GATE } from './field-gates.ts'
 import type { Release } from './release.ts'
 

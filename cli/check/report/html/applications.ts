@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact'
 import { el } from '#shared/markup.ts'
 import type { Tone } from '#shared/object-card.ts'
-import type { GraphNode } from '../../../../engine/check/model/graph-result.ts'
-import type { ApplicationResult, ObjectResult, Report } from '../../../../engine/check/model/report.ts'
+import type { GraphNode } from '../../../../engine/check/model/results/graph-result.ts'
+import type { ApplicationResult, ObjectResult, Report } from '../../../../engine/check/model/results/report.ts'
 import { environmentsByImportance } from '../../../../engine/check/report/results/importance.ts'
 import {
   outcomeCounts,

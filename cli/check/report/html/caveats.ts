@@ -4,8 +4,8 @@
  */
 
 import { el } from '#shared/markup.ts'
-import { type Skipped, skipReasonText } from '../../../../engine/check/model/application.ts'
-import type { Report } from '../../../../engine/check/model/report.ts'
+import { type Skipped, skipReasonText } from '../../../../engine/check/model/applications/application.ts'
+import type { Report } from '../../../../engine/check/model/results/report.ts'
 import { countsOf } from '../../../../engine/check/report/results/counts.ts'
 import { allAccepted } from '../../../../engine/check/report/results/findings.ts'
 import { acceptedText } from '../../../../engine/check/report/wording/coverage-wording.ts'

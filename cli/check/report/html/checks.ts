@@ -19,8 +19,8 @@ import {
   summarizeCheck,
   verdictDetailLines,
   verdictWithCondition,
-} from '../../../../engine/check/model/check-result.ts'
-import type { Report } from '../../../../engine/check/model/report.ts'
+} from '../../../../engine/check/model/results/check-result.ts'
+import type { Report } from '../../../../engine/check/model/results/report.ts'
 import { checkRestsOn } from '../../../../engine/check/report/results/rests-on.ts'
 import {
   expectationLevel,

@@ -1,8 +1,8 @@
 /** A counterexample in the HTML report. The player tells its story, so the longer charts are folded. */
 import type { ComponentChildren } from 'preact'
 import { Player, type PlayerProps } from '#shared/player/player.ts'
-import type { RecordedCounterexample } from '../../../../engine/check/model/check-result.ts'
-import type { RunSeries } from '../../../../engine/check/model/run-metrics.ts'
+import type { RecordedCounterexample } from '../../../../engine/check/model/results/check-result.ts'
+import type { RunSeries } from '../../../../engine/check/model/runs/run-metrics.ts'
 import { folded } from './elements.ts'
 import { island } from './island.ts'
 import { runChart } from './run-chart.ts'

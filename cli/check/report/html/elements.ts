@@ -3,8 +3,8 @@ import { type ComponentChildren, h, type VNode } from 'preact'
 import { el } from '#shared/markup.ts'
 import type { Tone } from '#shared/object-card.ts'
 import { Table } from '#shared/table.ts'
-import { type Place, placeText } from '../../../../engine/check/model/finding.ts'
-import type { Level } from '../../../../engine/check/model/finding-level.ts'
+import { type Place, placeText } from '../../../../engine/check/model/findings/finding.ts'
+import type { Level } from '../../../../engine/check/model/findings/finding-level.ts'
 
 export const LEVEL_TONES: Readonly<Record<Level, Tone>> = {
   error: 'bad',

@@ -1,8 +1,8 @@
 /** Renders the Fixes section of the HTML report. */
 import type { ComponentChildren } from 'preact'
 import { el } from '#shared/markup.ts'
-import type { Fix, ShownPatch } from '../../../../engine/check/model/fix-result.ts'
-import type { Report } from '../../../../engine/check/model/report.ts'
+import type { Fix, ShownPatch } from '../../../../engine/check/model/results/fix-result.ts'
+import type { Report } from '../../../../engine/check/model/results/report.ts'
 import {
   type FixItem,
   fixTitle,

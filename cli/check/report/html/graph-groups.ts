@@ -1,5 +1,5 @@
 /** Divides the object graph of the HTML report into small drawings, each of one workload with what leads to it and what it uses. */
-import type { ApplicationGraph, GraphEdge, GraphNode } from '../../../../engine/check/model/graph-result.ts'
+import type { ApplicationGraph, GraphEdge, GraphNode } from '../../../../engine/check/model/results/graph-result.ts'
 import { groupBy } from '../../../../engine/std/group-by.ts'
 import { unique } from '../../../../engine/std/lists.ts'
 

@@ -5,7 +5,12 @@ import type { Box, Link, LinkType } from '#shared/drawing/model.ts'
 import { el } from '#shared/markup.ts'
 import type { Tone } from '#shared/object-card.ts'
 import { Scroll } from '#shared/table.ts'
-import type { ApplicationGraph, GraphEdge, GraphNode, Presence } from '../../../../engine/check/model/graph-result.ts'
+import type {
+  ApplicationGraph,
+  GraphEdge,
+  GraphNode,
+  Presence,
+} from '../../../../engine/check/model/results/graph-result.ts'
 import type { ReadableNode } from '../../../../engine/check/report/wording/advice.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import { LEVEL_TONES } from './elements.ts'

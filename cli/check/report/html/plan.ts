@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact'
 import { el } from '#shared/markup.ts'
 import type { Tone } from '#shared/object-card.ts'
-import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/model/change-result.ts'
-import type { Report } from '../../../../engine/check/model/report.ts'
+import type { ChangePlan, FieldChange, ObjectChange } from '../../../../engine/check/model/results/change-result.ts'
+import type { Report } from '../../../../engine/check/model/results/report.ts'
 import { byUrgency, changesOnlyVersionLabels } from '../../../../engine/check/report/wording/plan-lines.ts'
 import {
   type ChangedApplication,

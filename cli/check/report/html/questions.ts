@@ -1,7 +1,7 @@
 /** Renders the Questions section of the HTML report. The findings that await an answer have their panels among the others. */
 import type { ComponentChildren } from 'preact'
 import { el } from '#shared/markup.ts'
-import { awaitsAnswer } from '../../../../engine/check/model/grade.ts'
+import { awaitsAnswer } from '../../../../engine/check/model/findings/grade.ts'
 import { answerLines, awaitingText, reasonText } from '../../../../engine/check/report/results/question-wording.ts'
 import type { OpenQuestion } from '../../../../engine/check/report/results/questions.ts'
 import type { ReadableReport } from '../../../../engine/check/report/wording/wording.ts'

@@ -1,6 +1,6 @@
 /** Chooses the plots of a run's chart, with their lines, scales and units. */
 import { amountText, latencyText, percentText } from '../../../../engine/check/findings/checks/traffic-results.ts'
-import type { CountSeries, RunSeries, TrafficSeries } from '../../../../engine/check/model/run-metrics.ts'
+import type { CountSeries, RunSeries, TrafficSeries } from '../../../../engine/check/model/runs/run-metrics.ts'
 
 export interface PlotLine {
   readonly label: string

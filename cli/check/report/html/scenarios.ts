@@ -4,8 +4,8 @@ import type { ComponentChildren } from 'preact'
 import { el } from '#shared/markup.ts'
 import type { Tone } from '#shared/object-card.ts'
 import { scenarioCoverageLines } from '../../../../engine/check/findings/scenarios/coverage-text.ts'
-import type { ApplicationResult, Report } from '../../../../engine/check/model/report.ts'
-import type { WorkloadOutcome } from '../../../../engine/check/model/scenario-result.ts'
+import type { ApplicationResult, Report } from '../../../../engine/check/model/results/report.ts'
+import type { WorkloadOutcome } from '../../../../engine/check/model/runs/scenario-result.ts'
 import { scenariosRestOn } from '../../../../engine/check/report/results/rests-on.ts'
 import {
   isDisrupted,

@@ -4,7 +4,7 @@
  */
 
 import { el } from '#shared/markup.ts'
-import type { Report } from '../../../../engine/check/model/report.ts'
+import type { Report } from '../../../../engine/check/model/results/report.ts'
 import { searchText, unreachedLines, unreachedTitle } from '../../../../engine/check/report/wording/search-wording.ts'
 import { SUGGESTIONS_LEGEND, suggestionLines } from '../../../../engine/check/report/wording/suggestions.ts'
 import { list, panel, type Section } from './elements.ts'

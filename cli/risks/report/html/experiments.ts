@@ -6,8 +6,8 @@ import { el } from '#shared/markup.ts'
 import { Player } from '#shared/player/player.ts'
 import { propertyStateAt } from '#shared/player/run.ts'
 import type { Headline } from '#shared/player/story.ts'
-import type { RecordedRun } from '../../../../engine/check/model/recorded-run.ts'
-import type { ExperimentResult, Health } from '../../../../engine/check/model/risk-report.ts'
+import type { ExperimentResult, Health } from '../../../../engine/check/model/risks/risk-report.ts'
+import type { RecordedRun } from '../../../../engine/check/model/runs/recorded-run.ts'
 import { graphView } from './graph-view.ts'
 
 export interface RecordedExperiment {

@@ -4,7 +4,7 @@ import { ClusterDrawing } from '#shared/drawing/drawing.ts'
 import type { Drawing, Item } from '#shared/drawing/model.ts'
 import { el } from '#shared/markup.ts'
 import { Scroll } from '#shared/table.ts'
-import type { Health } from '../../../../engine/check/model/risk-report.ts'
+import type { Health } from '../../../../engine/check/model/risks/risk-report.ts'
 
 interface GraphState {
   readonly healthOf: (card: string) => Health

@@ -1,7 +1,7 @@
 /** Makes the drawing of an application: its entry points, workloads and calls, with what keeps data and what needs a quorum. */
 
 import type { Box, Drawing } from '#shared/drawing/model.ts'
-import type { ApplicationModel, DataStore, EntryPoint } from '../../../../engine/check/model/application-model.ts'
+import type { ApplicationModel, DataStore, EntryPoint } from '../../../../engine/check/model/risks/application-model.ts'
 import type { CallGraph, CallNode } from '../../../../engine/check/report/risks/call-graph.ts'
 import { unique } from '../../../../engine/std/lists.ts'
 import { counted } from '../../../../engine/std/plural.ts'

@@ -1,6 +1,12 @@
 /** Turns an experiment into a run for the player. Its properties are that each workload and each source of traffic stays up. */
-import type { Moment, PropertyTrack, RecordedRun, Sentence } from '../../../../engine/check/model/recorded-run.ts'
-import type { ExperimentResult, Health, HealthTrack, RiskReport } from '../../../../engine/check/model/risk-report.ts'
+
+import type {
+  ExperimentResult,
+  Health,
+  HealthTrack,
+  RiskReport,
+} from '../../../../engine/check/model/risks/risk-report.ts'
+import type { Moment, PropertyTrack, RecordedRun, Sentence } from '../../../../engine/check/model/runs/recorded-run.ts'
 import type { CallGraph } from '../../../../engine/check/report/risks/call-graph.ts'
 import {
   adviceOf,

@@ -7,8 +7,12 @@
 import { type ComponentChildren, h } from 'preact'
 import { el, prose } from '#shared/markup.ts'
 import { Scroll } from '#shared/table.ts'
-import { OPERATION_NAMES, OPERATIONS, type OperationName } from '../../../../engine/check/model/risk-operations.ts'
-import type { RiskReport, TableRow } from '../../../../engine/check/model/risk-report.ts'
+import {
+  OPERATION_NAMES,
+  OPERATIONS,
+  type OperationName,
+} from '../../../../engine/check/model/risks/risk-operations.ts'
+import type { RiskReport, TableRow } from '../../../../engine/check/model/risks/risk-report.ts'
 import {
   briefTableOf,
   cellText,

@@ -10,7 +10,7 @@ import {
   type Risk,
   type RiskCondition,
   type RiskReport,
-} from '../../../../engine/check/model/risk-report.ts'
+} from '../../../../engine/check/model/risks/risk-report.ts'
 import { sharedEntrySentence, shownEntriesOf } from '../../../../engine/check/report/risks/entries.ts'
 import {
   adviceOf,

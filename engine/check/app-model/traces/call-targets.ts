@@ -2,9 +2,9 @@
 import type { Service } from '../../../api/types.generated.ts'
 import { isOutsideName, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../../cluster/world.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import type { TracedCall } from '../../model/traces.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import type { Workload } from '../../model/objects/workload.ts'
+import type { TracedCall } from '../../model/risks/traces.ts'
 import type { ServiceMatch } from './match-services.ts'
 
 export interface TraceContext {

@@ -2,9 +2,9 @@
 
 import type { Container } from '../../../api/types.generated.ts'
 import { APP_NAME_LABEL } from '../../../api/well-known-names.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import type { TracedService } from '../../model/traces.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import type { Workload } from '../../model/objects/workload.ts'
+import type { TracedService } from '../../model/risks/traces.ts'
 
 export interface ServiceMatch {
   readonly service: TracedService

@@ -3,8 +3,8 @@ import { isMap, type JsonObject, jsonMapAt } from '../../../std/json-value.ts'
 import { seconds } from '../../../std/time.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
 import { TRAFFIC_LIMITS } from '../../../traffic/settings.ts'
-import type { ModelContainer } from '../../model/application-model.ts'
-import type { TracedCall, TracedPath } from '../../model/traces.ts'
+import type { ModelContainer } from '../../model/risks/application-model.ts'
+import type { TracedCall, TracedPath } from '../../model/risks/traces.ts'
 import { type CallTarget, requestPathOf } from './call-targets.ts'
 
 export interface ResolvedPath {

@@ -1,9 +1,9 @@
 /** Corrects the model of an application with what traces show. They outrank the manifests, and the user's Config outranks them. */
 import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
 import { distinctBy, unique } from '../../../std/lists.ts'
-import type { ApplicationModel, ModelCall, ModelContainer, ModelWorkload } from '../../model/application-model.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { TracedPath, TraceSummary } from '../../model/traces.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { ApplicationModel, ModelCall, ModelContainer, ModelWorkload } from '../../model/risks/application-model.ts'
+import type { TracedPath, TraceSummary } from '../../model/risks/traces.ts'
 import { requestPathOf, type TraceContext, targetOf } from './call-targets.ts'
 import { matchService, type ServiceMatch } from './match-services.ts'
 import { isGivenPath, type ResolvedPath, withPaths } from './traced-paths.ts'

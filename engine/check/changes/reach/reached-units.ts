@@ -1,6 +1,6 @@
 /**
  * Decides which outlines a change reaches: those whose input differs, those that share an environment with an affected application, and
- * those that may define an object which is looked for beyond an environment. See `model/outline.ts`.
+ * those that may define an object which is looked for beyond an environment. See `model/files/outline.ts`.
  * Code that looks beyond an application's environment needs a rule in this folder. `tests/shortcuts/outlines.long.test.ts`
  * compares the report with that of a full render.
  *
@@ -16,9 +16,9 @@ import { isCreatedNamespace } from '../../load/argocd/sync-steps.ts'
 import { missingDataObjects } from '../../load/entry-points/outlined-entry.ts'
 import { mayDefine, outlinesOf, type WantedObject } from '../../load/outline/outlines.ts'
 import type { Revision } from '../../load/revision.ts'
-import type { Application } from '../../model/application.ts'
-import { kindOf, nameOf } from '../../model/identity.ts'
-import type { Outline } from '../../model/outline.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Outline } from '../../model/files/outline.ts'
+import { kindOf, nameOf } from '../../model/objects/identity.ts'
 import type { ApplicationPair } from '../select/pairs.ts'
 import { reachesEverything, reachWithoutEnvironment } from './beyond-environments.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { queriesOf } from '../../load/references/cluster-queries.ts'
 import '../../../parts/index.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { application, manifest } from '../fixtures.ts'
 import { dependenciesOf, gitOpsObjectInputsOf } from './dependencies.ts'
 

@@ -1,9 +1,9 @@
 /** A Namespace or a CRD that comes too late for a new cluster does not block a change if the base has already deployed it. */
 import { reconciliationBlockedRule } from '../../findings/gitops/reconciliation-blocked.ts'
 import { causeUnder, createFinding } from '../../findings/rule.ts'
-import type { Application } from '../../model/application.ts'
-import type { Finding } from '../../model/finding.ts'
-import { titleOf } from '../../model/identity.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 
 function judgedAgainstBase(finding: Finding, environment: string | undefined, base: readonly Application[]): Finding {
   const cause = causeUnder(reconciliationBlockedRule, finding)

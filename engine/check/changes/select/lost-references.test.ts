@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { queriesOf } from '../../load/references/cluster-queries.ts'
 import '../../../parts/index.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { application, loadError, manifest, pair, UNBUILT } from '../fixtures.ts'
 import { withLostReferences } from './lost-references.ts'
 

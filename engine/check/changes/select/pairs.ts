@@ -1,10 +1,10 @@
 /** Pairs each application with its old revision, so that a moved folder is not mistaken for a deletion. */
 import { groupBy } from '../../../std/group-by.ts'
 import { objectLinkKey } from '../../load/files/links.ts'
-import type { Application } from '../../model/application.ts'
-import type { Guess } from '../../model/guess.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Guess } from '../../model/applications/guess.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** An added application has no `before`, and a removed one no `after`. */
 export interface ApplicationPair {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { application, fluxKustomization, manifest } from '../fixtures.ts'
 import { inclusionTest } from './referenced.ts'
 

@@ -6,9 +6,9 @@ import { lazy } from '../../../std/cache.ts'
 import { referenceFinder } from '../../load/files/kustomize-references.ts'
 import { kustomizationFile } from '../../load/files/source-folders.ts'
 import type { Revision } from '../../load/revision.ts'
-import type { Application } from '../../model/application.ts'
-import { isFolder } from '../../model/file-tree.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { isFolder } from '../../model/files/file-tree.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { objectKey, ownManifests } from './pairs.ts'
 
 const folderOf = (file: string): string => file.replace(/\/[^/]*$/, '')

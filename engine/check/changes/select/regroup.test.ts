@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { nameOf } from '../../model/identity.ts'
+import { nameOf } from '../../model/objects/identity.ts'
 import { application, fluxKustomization, pair } from '../fixtures.ts'
 import { withMovedObjectsReassigned } from './regroup.ts'
 

@@ -9,8 +9,8 @@
 
 import { lazy } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import type { Application } from '../../model/application.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type ApplicationPair, objectKey, ownManifests } from './pairs.ts'
 import { lacksObjects, missingObjectCausesOf } from './unrendered.ts'
 

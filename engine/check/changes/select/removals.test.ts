@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { nameOf } from '../../model/identity.ts'
+import { nameOf } from '../../model/objects/identity.ts'
 import { application, fluxKustomization, loadError, manifest, pair, UNBUILT, UNFETCHED } from '../fixtures.ts'
 import { stillRunning, withoutFalseRemovals } from './removals.ts'
 

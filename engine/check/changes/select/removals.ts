@@ -3,8 +3,8 @@
  * or their own GitOps object is not pruned.
  */
 import { lazy } from '../../../std/cache.ts'
-import type { Application } from '../../model/application.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type ApplicationPair, objectKey, ownManifests } from './pairs.ts'
 import { isLeftRunning } from './removed-children.ts'
 import { otherSide, type Side } from './unbuilt-sources.ts'

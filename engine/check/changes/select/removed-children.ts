@@ -5,11 +5,11 @@
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { THIS_REPOSITORY } from '../../load/argocd/repositories.ts'
 import { deliveryOf } from '../../load/steps/kubectl.ts'
-import type { Application } from '../../model/application.ts'
-import type { DeliveryStep } from '../../model/delivery.ts'
-import type { Guess } from '../../model/guess.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { DeliveryStep } from '../../model/applications/delivery.ts'
+import type { Guess } from '../../model/applications/guess.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type ApplicationPair, objectKey } from './pairs.ts'
 
 /**

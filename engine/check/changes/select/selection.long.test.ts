@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { check } from '../../../library/check.ts'
 import { configMap, deployment } from '../../load/discovery/fixtures.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { findingsAlsoInBase } from '../../report/accept/known-findings.ts'
 
 const under = (root: string, files: object) => Object.entries(files).map(([path, text]) => [`${root}/${path}`, text])

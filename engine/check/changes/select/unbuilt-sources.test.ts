@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { nameOf } from '../../model/identity.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { nameOf } from '../../model/objects/identity.ts'
 import { application, fluxKustomization, pair, pairText, UNBUILT } from '../fixtures.ts'
 import { withUnbuiltSourcesPaired } from './unbuilt-sources.ts'
 

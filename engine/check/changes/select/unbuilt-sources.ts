@@ -3,9 +3,9 @@
  * groups the repository differently, and objects seem to be added or removed. A root is a folder that no other GitOps object deploys.
  */
 import { isWithin } from '../../../std/paths.ts'
-import type { Application } from '../../model/application.ts'
-import { type FileTree, isFile } from '../../model/file-tree.ts'
-import { join, relative } from '../../model/paths.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { type FileTree, isFile } from '../../model/files/file-tree.ts'
+import { join, relative } from '../../model/files/paths.ts'
 import { type ApplicationPair, objectKey } from './pairs.ts'
 import { lacksObjects } from './unrendered.ts'
 

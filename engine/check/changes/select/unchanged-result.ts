@@ -2,9 +2,9 @@
 
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
 import { deliveryOf } from '../../load/steps/kubectl.ts'
-import type { Application } from '../../model/application.ts'
-import type { ChangeResult } from '../../model/change-result.ts'
-import type { ApplicationResult } from '../../model/report.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { ChangeResult } from '../../model/results/change-result.ts'
+import type { ApplicationResult } from '../../model/results/report.ts'
 import { checkApplication } from '../../plain-check/application.ts'
 
 /** A chart that was not rendered has no `delivery`, unless Argo CD deploys it. */

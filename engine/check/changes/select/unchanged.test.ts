@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { application, fluxKustomization, manifest, UNBUILT } from '../fixtures.ts'
 import { isUnaffected } from './unchanged.ts'
 

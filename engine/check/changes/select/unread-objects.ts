@@ -1,7 +1,7 @@
 /** Keeps the plan from calling an object new only because it could not be read from a real cluster. */
-import type { Application } from '../../model/application.ts'
-import type { ChangeResult } from '../../model/change-result.ts'
-import { kindInTitle } from '../../model/identity.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { kindInTitle } from '../../model/objects/identity.ts'
+import type { ChangeResult } from '../../model/results/change-result.ts'
 import { withOnlyChangesOfObjects } from './unrendered.ts'
 
 /** Objects of these kinds request no resources, and open no connections. */

@@ -10,9 +10,9 @@
 import { type ChangeNotCheckedCause, changeNotCheckedRule } from '../../findings/changes/change-not-checked.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { startOf } from '../../load/files/positions.ts'
-import type { Application } from '../../model/application.ts'
-import type { ChangePlan, ChangeResult } from '../../model/change-result.ts'
-import type { Finding, Place } from '../../model/finding.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Finding, Place } from '../../model/findings/finding.ts'
+import type { ChangePlan, ChangeResult } from '../../model/results/change-result.ts'
 import { findingsAlsoInBase } from '../../report/accept/known-findings.ts'
 import { gapOf, isBuildFailure } from '../../report/results/coverage.ts'
 

@@ -1,7 +1,7 @@
 /** Which applications take objects from anywhere in the input, because they have no environment. */
 
 import { requiredObjectsOf } from '../../load/files/links.ts'
-import type { Application } from '../../model/application.ts'
+import type { Application } from '../../model/applications/application.ts'
 import { objectKey, ownManifests } from './pairs.ts'
 
 function lacksConfigMap(application: Application): boolean {

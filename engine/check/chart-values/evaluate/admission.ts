@@ -21,10 +21,10 @@ import {
 import { withWebhooksForInstallation } from '../../deploy/setup/webhooks.ts'
 import { BUNDLED_GROUPS } from '../../load/crds/bundled-crds.ts'
 import { definedGroupOf } from '../../load/crds/crd-index.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { isBuiltIn, nameOf, namespaceOf } from '../../model/identity.ts'
-import { isCrd } from '../../model/kinds.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import { isBuiltIn, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import { isCrd } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export type AdmissionResult = Pick<ApplySession, 'history' | 'applied' | 'unvalidated' | 'findings'>
 

@@ -14,7 +14,7 @@ import {
   startsWith,
   withOverrides,
 } from '../../load/unused-values/overrides.ts'
-import type { ValueOverride, ValuePath } from '../../model/values-candidate.ts'
+import type { ValueOverride, ValuePath } from '../../model/findings/values-candidate.ts'
 import { stageOf } from './failure.ts'
 import { type FailureCase, isFixedBy } from './failure-case.ts'
 import { faultyFieldOf } from './faulty-field.ts'

@@ -3,7 +3,7 @@
  * because it depends on the values that a user picks.
  */
 
-import type { LintSelection } from '../../model/config.ts'
+import type { LintSelection } from '../../model/applications/config.ts'
 import { isEnabled, LINTS, type NamedLint } from '../../rules/lints/lints.ts'
 
 /** The groups of lints, and below the single lints, that only give advice. */

@@ -5,9 +5,9 @@
 import { memoize } from '../../../std/cache.ts'
 import { isList, isMap, type JsonValue, jsonAtPath, jsonEquals, withJsonAtPath } from '../../../std/json-value.ts'
 import { withObject } from '../../load/files/positions.ts'
-import { crdSpecOf } from '../../model/as-written.ts'
-import { isCrd } from '../../model/kinds.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { crdSpecOf } from '../../model/objects/as-written.ts'
+import { isCrd } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export interface CrdCache {
   /** Returns the first CRD seen that has the same names and versions as this one. */

@@ -3,8 +3,9 @@
  * one trial of the whole chart with few overrides. A trial renders and validates the chart with one candidate, and an
  * override is a Helm value that the candidate sets.
  */
-import type { Candidate } from '../../model/values-candidate.ts'
-import type { ChartRenderer } from '../../model/values-renderer.ts'
+
+import type { ChartRenderer } from '../../model/applications/values-renderer.ts'
+import type { Candidate } from '../../model/findings/values-candidate.ts'
 
 /** Many overrides change many objects, which must all be rendered and validated again. */
 const OVERRIDES_PER_EFFORT = 64

@@ -4,7 +4,7 @@ import '../../../parts/index.ts'
 import { bundledKinds } from '../../knowledge/operator-schemas.ts'
 import { configMap, deployment, load } from '../../load/discovery/fixtures.ts'
 import { ignoredValueCandidates } from '../../load/unused-values/ignored-values.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { evaluatorOf } from './evaluator.ts'
 
 const schemasOf = () => ({ ...NO_SCHEMAS, bundled: bundledKinds })

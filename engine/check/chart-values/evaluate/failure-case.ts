@@ -4,7 +4,7 @@ import type { Chart } from '../../../helm/chart/chart.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import type { RenderCandidate } from '../../load/unused-values/outputs.ts'
 import { startsWith } from '../../load/unused-values/overrides.ts'
-import type { Candidate } from '../../model/values-candidate.ts'
+import type { Candidate } from '../../model/findings/values-candidate.ts'
 import type { CandidateFailure } from './failure.ts'
 import { faultyFieldOf } from './faulty-field.ts'
 

@@ -2,13 +2,13 @@
 
 import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import { apiErrorOf } from '../../findings/manifests/api-errors.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import type { Finding } from '../../model/finding.ts'
-import { impactOf, withDoubts } from '../../model/grade.ts'
-import { kindOf, titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { withoutChartValues } from '../../model/stable-text.ts'
-import { templateNameOf } from '../../model/values-candidate.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { impactOf, withDoubts } from '../../model/findings/grade.ts'
+import { withoutChartValues } from '../../model/findings/stable-text.ts'
+import { templateNameOf } from '../../model/findings/values-candidate.ts'
+import { kindOf, titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** A finding that makes a candidate fail. */
 export interface CandidateFailure {

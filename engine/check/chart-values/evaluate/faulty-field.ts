@@ -4,8 +4,8 @@ import { lintCauseOf } from '../../findings/lints/lint-cause.ts'
 import { rejectedFieldOf } from '../../findings/manifests/api-errors.ts'
 import { causeUnder } from '../../findings/rule.ts'
 import { notInVersionRule } from '../../findings/versions/not-in-version.ts'
-import type { Finding } from '../../model/finding.ts'
-import { fieldPath } from '../../model/manifest.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 
 /**
  * The lints that object to the value of their field. Other lints only point at a field, such as a volume that nothing mounts, where

@@ -14,10 +14,10 @@ import {
   withOverrideValue,
   withoutOverride,
 } from '../../load/unused-values/overrides.ts'
-import type { WrongType } from '../../model/api-error.ts'
-import type { Finding } from '../../model/finding.ts'
-import { fieldPath } from '../../model/manifest.ts'
-import type { ValueOverride } from '../../model/values-candidate.ts'
+import type { WrongType } from '../../model/findings/api-error.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { ValueOverride } from '../../model/findings/values-candidate.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 import { failingManifest, stageOf } from './failure.ts'
 import { type FailureCase, isFixedBy } from './failure-case.ts'
 import { faultyFieldOf } from './faulty-field.ts'

@@ -6,7 +6,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { rejectedStringWith } from '../../deploy/apply/parse-api-error.ts'
 import { apiErrorOf } from '../../findings/manifests/api-errors.ts'
 import { LONG_NAME_FIX } from '../../findings/values/search-text.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 
 /** The rejected name that is built from the release name, or an empty string. */
 function rejectedName(finding: Finding, releaseName: string): string {

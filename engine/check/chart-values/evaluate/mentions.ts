@@ -2,7 +2,7 @@
  * Looks for the names and keys of a candidate in a finding. This is the only place where the search looks into a message, because the
  * causes of lints do not list the names that they report. It looks only for strings of the candidate, never for kubefold's own words.
  */
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 
 /** Returns a test for whether the finding has a name as a whole word or in quotes: `extra-7` in `Secret default/extra-7 is missing`. */
 export function mentionedNames({ rule, message, because = [] }: Finding): (name: string) => boolean {

@@ -7,10 +7,10 @@ import { missingObjectRule, reportsMissing } from '../../findings/cluster/missin
 import { createFinding } from '../../findings/rule.ts'
 import { targetTitle } from '../../load/references/edge.ts'
 import { possibleCreator } from '../../load/references/operators.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import type { Finding } from '../../model/finding.ts'
-import { locationIn, pathText } from '../../model/identity.ts'
-import { type Reference, referencesOf } from '../../model/references.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { locationIn, pathText } from '../../model/objects/identity.ts'
+import { type Reference, referencesOf } from '../../model/objects/references.ts'
 
 const KINDS: readonly string[] = ['PersistentVolumeClaim', 'Secret', 'ServiceAccount']
 

@@ -5,7 +5,7 @@ import { mayEvaluateTo, type ValueTest } from '../../load/template-analysis/cond
 import { ANY_KEY, type ValueUse } from '../../load/template-analysis/use.ts'
 import { valueUsesOf } from '../../load/template-analysis/uses.ts'
 import { isBlank, startsWith, withOverrides } from '../../load/unused-values/overrides.ts'
-import { templateNameOf, type ValueOverride, type ValuePath } from '../../model/values-candidate.ts'
+import { templateNameOf, type ValueOverride, type ValuePath } from '../../model/findings/values-candidate.ts'
 import { failingManifest, stageOf } from './failure.ts'
 import { type FailureCase, isFixedBy } from './failure-case.ts'
 import { faultyFieldOf } from './faulty-field.ts'

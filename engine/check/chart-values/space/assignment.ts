@@ -4,7 +4,7 @@
  */
 import { isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { ANY_KEY, type Condition } from '../../load/template-analysis/use.ts'
-import type { ValueOverride, ValuePath } from '../../model/values-candidate.ts'
+import type { ValueOverride, ValuePath } from '../../model/findings/values-candidate.ts'
 import { overridesToTry, prerequisitesOf } from './choices.ts'
 import { innerValues, isSection, isTruthy, type ValueNode } from './tree.ts'
 

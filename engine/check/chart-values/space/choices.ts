@@ -8,7 +8,7 @@ import { isList, isMap, type JsonValue, jsonEquals } from '../../../std/json-val
 import { getOwn } from '../../../std/own.ts'
 import { parseYaml } from '../../../std/yaml.ts'
 import { ANY_KEY, type Condition } from '../../load/template-analysis/use.ts'
-import type { ValueOrigin, ValueOverride } from '../../model/values-candidate.ts'
+import type { ValueOrigin, ValueOverride } from '../../model/findings/values-candidate.ts'
 import { offeredWords } from './comments.ts'
 import {
   buildFromUses,

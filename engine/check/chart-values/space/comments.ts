@@ -4,7 +4,7 @@
  */
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
-import type { ValuePath } from '../../model/values-candidate.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 
 export interface Documented {
   readonly path: ValuePath

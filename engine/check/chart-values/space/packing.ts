@@ -1,5 +1,5 @@
 /** Packs as many goals as possible (template branches to reach and values to try) into each candidate, so that few renders cover a chart. */
-import type { Candidate, ValueOverride } from '../../model/values-candidate.ts'
+import type { Candidate, ValueOverride } from '../../model/findings/values-candidate.ts'
 import {
   type CoverageGoal,
   canEvaluateTo,

@@ -6,8 +6,8 @@
 import { least } from '../../../search/shrink.ts'
 import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import { PLATFORM_APIS } from '../../knowledge/platform-apis.ts'
-import type { ValueOverride } from '../../model/values-candidate.ts'
-import type { ChartRenderer, RenderedCandidate } from '../../model/values-renderer.ts'
+import type { ChartRenderer, RenderedCandidate } from '../../model/applications/values-renderer.ts'
+import type { ValueOverride } from '../../model/findings/values-candidate.ts'
 import { failedTemplateOf } from '../evaluate/failed-template.ts'
 import { type CandidateSpace, completeCandidate } from './packing.ts'
 

@@ -6,7 +6,7 @@
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import { ANY_KEY } from '../../load/template-analysis/use.ts'
 import { isBlank, nestedValues, renamesObjects } from '../../load/unused-values/overrides.ts'
-import type { Provenance, ValueOverride } from '../../model/values-candidate.ts'
+import type { Provenance, ValueOverride } from '../../model/findings/values-candidate.ts'
 import { expectedFromSchema, matchesType } from './expected.ts'
 import { comparedWith, hasFlagName, hasPodFieldName, isMetadata, isPrimitive, outputFieldOf } from './fill.ts'
 import { isOptional, isOutput, keyNameOf, type ValueNode } from './tree.ts'

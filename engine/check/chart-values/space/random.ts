@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { draw } from '../../../std/draw.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import type { Candidate } from '../../model/values-candidate.ts'
+import type { Candidate } from '../../model/findings/values-candidate.ts'
 import type { TemplateGoal } from './goals.ts'
 import { type CandidateSpace, completeCandidate, overridesForGoals } from './packing.ts'
 

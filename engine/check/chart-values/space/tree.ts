@@ -9,7 +9,7 @@ import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../.
 import { parseYaml } from '../../../std/yaml.ts'
 import { type KnownKeys, knownKeysBelow, knownRootKeys } from '../../load/charts/known-keys.ts'
 import { ANY_KEY, type Condition, type ValueUse } from '../../load/template-analysis/use.ts'
-import type { ValueOverride, ValuePath } from '../../model/values-candidate.ts'
+import type { ValueOverride, ValuePath } from '../../model/findings/values-candidate.ts'
 import { type Documented, documentationOf } from './comments.ts'
 
 export interface ValueNode {

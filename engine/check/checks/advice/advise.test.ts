@@ -4,7 +4,7 @@ import '../../../parts/index.ts'
 import { adviceText, withoutFixLines } from '../../findings/checks/violation-advice.ts'
 import { withChanges } from '../../fixes/patch/with-changes.ts'
 import { manifestsOf, service, workload } from '../../fixes/remedies/fixtures.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { advise } from './advise.ts'
 
 const WEB = 'Deployment default/web'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { manifestsOf, workload } from '../../fixes/remedies/fixtures.ts'
 import { secretsOf } from '../../load/secrets/secrets.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import { changesSentence } from './change-text.ts'
 
 test('a secret is masked before it is quoted', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import { changesOfVersion } from './changed-inputs.ts'
 
 const versionWith = (field) => ({ object: { kind: 'Deployment', metadata: { name: 'web' }, spec: { field } } })

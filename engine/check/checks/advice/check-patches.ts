@@ -3,9 +3,9 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { patchFor } from '../../fixes/patch/patch-for.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { changedManifestOf, type ObjectChange, type Patch, type PatchSource } from '../../model/remedy.ts'
+import { changedManifestOf, type ObjectChange, type Patch, type PatchSource } from '../../model/applications/remedy.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { LoadedInputs } from '../inputs/inputs.ts'
 import { changesOfVersion } from './changed-inputs.ts'
 

@@ -3,8 +3,9 @@
  * `replicas: 3` does to a step that scales to 3, or if the Pods happen to have left the node that a step drains. The advice of a Check,
  * the player, `--find-fixes` and `kubefold risks` all ask here.
  */
-import { titleOf } from '../../model/identity.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
+
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import { effectKey, type StepEffect } from './step-effects.ts'
 
 export interface TrialRun {

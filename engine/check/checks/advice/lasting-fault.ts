@@ -5,7 +5,7 @@ import { podsByWorkload } from '../../../cluster/pod-workloads.ts'
 import type { World } from '../../../cluster/world.ts'
 import { isNodeUp } from '../../../diagnosis/lookup/cluster-state.ts'
 import { isReadyReplica } from '../../deploy/monitor/workload.ts'
-import type { RunCause } from '../../model/run-cause.ts'
+import type { RunCause } from '../../model/runs/run-cause.ts'
 import { diagnosedCause } from '../causes/words/diagnosed.ts'
 
 /** @param world The cluster after the time for a recovery. A Pod that lacks a working node does not count, as replicas do help with that. */

@@ -1,9 +1,9 @@
 /** Repeats a run without any fix, to learn which effects of its steps the trial of a fix must keep, and what else breaks. */
 
 import { lazy } from '../../../std/cache.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
+import { changedManifestOf, type ObjectChange } from '../../model/applications/remedy.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { workloadOfObject } from '../run/pod-workload.ts'

@@ -1,8 +1,8 @@
 /** Gives a recorded run the changes with which its plan has passed, or else those with which it has still failed. */
 import { diffOf, renderedChanges } from '../../fixes/patch/diff.ts'
 import { secretsOf } from '../../load/secrets/secrets.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { RecordedRun } from '../../model/recorded-run.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { RecordedRun } from '../../model/runs/recorded-run.ts'
 import { paragraph } from '../causes/words/sentences.ts'
 import type { Advised } from './advise.ts'
 import { changesCaveat, changesSentence } from './change-text.ts'

@@ -6,9 +6,9 @@ import { readinessAt, type StoredObjectRef } from '../../../conditions/functions
 import { definitionOf } from '../../../conditions/partial/custom-kind.ts'
 import { ifRead, type Lookup } from '../../../etcd/coverage.ts'
 import { resourceOfKind } from '../../load/observed/accept.ts'
-import { hookEvents } from '../../model/hooks.ts'
-import { builtInKindOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { hookEvents } from '../../model/objects/hooks.ts'
+import { builtInKindOf, kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** A hook may be deleted once it has run. */
 const isLasting = (manifest: Manifest): boolean =>

@@ -12,7 +12,7 @@ import { objectsSeenBy } from '../../../conditions/seen-objects.ts'
 import type { Node } from '../../../lang/cel/parser.ts'
 import { childrenOf } from '../../../lang/cel/tree.ts'
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
-import { MASK } from '../../model/secrets.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 import { resourcesListedIn } from './listed-resources.ts'
 
 /** For each variable of a macro, the field that holds its items. */

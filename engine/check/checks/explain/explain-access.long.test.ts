@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingText } from '../../model/finding.ts'
+import { findingText } from '../../model/findings/finding.ts'
 import { runCheckOf } from '../exhaustive-fixtures.ts'
 import '../../../parts/index.ts'
 import { accessOf } from '../../../conditions/functions/access.ts'

@@ -7,7 +7,7 @@ import { FREE_TEXT } from '../../load/observed/free-text.ts'
 import { isConstant } from '../../load/secrets/copies.ts'
 import { credentialsIn } from '../../load/secrets/credentials.ts'
 import { asWholeValue, copyReplacer } from '../../load/secrets/replace-copies.ts'
-import { MASK } from '../../model/secrets.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 
 export type Mask = (text: string) => string
 

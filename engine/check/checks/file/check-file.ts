@@ -10,9 +10,9 @@ import type { Fault, FaultKind } from '../../../search/faults/catalogue.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { TrafficSource } from '../../../traffic/settings.ts'
-import type { LintSelection, NodePool, SourceConfig } from '../../model/config.ts'
-import type { SearchMode } from '../../model/fault-coverage.ts'
-import type { Variation } from '../../model/limit.ts'
+import type { LintSelection, NodePool, SourceConfig } from '../../model/applications/config.ts'
+import type { Variation } from '../../model/results/limit.ts'
+import type { SearchMode } from '../../model/runs/fault-coverage.ts'
 import { CHECK_DEFAULTS } from './schema.ts'
 
 export type CheckFieldPath = readonly string[]

@@ -1,7 +1,7 @@
 /** The schema of `spec.vary`, the number that a Check leaves open. */
 import * as z from 'zod'
 import { requestRate } from '../../config/traffic-schema.ts'
-import type { Variation, VariedSubject, VariedUnit } from '../../model/limit.ts'
+import type { Variation, VariedSubject, VariedUnit } from '../../model/results/limit.ts'
 import { reject } from '../../schema/problems.ts'
 import { runTime } from '../../schema/scalars.ts'
 

@@ -15,7 +15,7 @@ import { nodeLabelsOf, remainingNodes } from '../../../search/faults/targets.ts'
 import { unique } from '../../../std/lists.ts'
 import { shellWord } from '../../../std/shell-word.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
-import { isBuiltIn } from '../../model/identity.ts'
+import { isBuiltIn } from '../../model/objects/identity.ts'
 import type { CheckFile, ForEachSubject, Step, StepFault } from '../file/check-file.ts'
 import { podsOfTitledWorkload } from '../run/step-faults.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { formatYaml } from '../../../std/yaml.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { checkYaml } from '../fixtures.ts'
 import { runChecks } from '../run-checks.ts'
 import { namespaceWith, TWINS } from './fixtures.ts'

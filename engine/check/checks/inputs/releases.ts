@@ -13,10 +13,10 @@ import { applyManifests } from '../../deploy/apply/apply.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import { lazyManifest } from '../../load/files/positions.ts'
 import { KUBECTL } from '../../load/steps/kubectl.ts'
-import { type Application, mergeLoaded } from '../../model/application.ts'
-import type { DeliveryTool } from '../../model/delivery.ts'
-import { objectIdOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { type Application, mergeLoaded } from '../../model/applications/application.ts'
+import type { DeliveryTool } from '../../model/applications/delivery.ts'
+import { objectIdOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** Installs the plain manifests with kubectl, and then each release with Helm. `render` covers only the releases. */
 export function deliveryOfAll(releases: readonly Application[]): DeliveryTool {

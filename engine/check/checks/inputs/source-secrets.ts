@@ -3,7 +3,7 @@ import type { JsonValue } from '../../../std/json-value.ts'
 import { textHoldsCredential } from '../../load/secrets/credentials.ts'
 import { scalarsIn } from '../../load/secrets/scalars.ts'
 import { CREATES_SECRET, holdsSecret } from '../../load/secrets/secret-data.ts'
-import type { CheckSource } from '../../model/run-plan.ts'
+import type { CheckSource } from '../../model/runs/run-plan.ts'
 import type { CheckSecrets } from './check-secrets.ts'
 
 export function disclosesSecret(source: CheckSource, { secrets, areIn }: CheckSecrets): boolean {

@@ -2,7 +2,7 @@
 import { unique } from '../../../std/lists.ts'
 import { isCredentialFlag, isCredentialKey } from '../../load/secrets/credentials.ts'
 import { CREATES_SECRET, type SecretEntry } from '../../load/secrets/secret-data.ts'
-import { MASK } from '../../model/secrets.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 
 export interface StepCredential extends SecretEntry {
   /** What the command has before the value, such as `DB_PASSWORD=` or `--token `. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { CHART } from '../fixtures.ts'
 import { findFiles } from './step-files.ts'
 

@@ -3,7 +3,7 @@
 import { parseScript } from '../../../shell/parse.ts'
 import type { Node, Redirect, Word } from '../../../shell/syntax.ts'
 import { isWithin } from '../../../std/paths.ts'
-import { clean, join } from '../../model/paths.ts'
+import { clean, join } from '../../model/files/paths.ts'
 import type { CheckFile, CommandStep } from '../file/check-file.ts'
 
 /** The arguments of `helm install` or `helm upgrade` that decide what is rendered. */

@@ -1,6 +1,6 @@
 /** Reads the boundary from the results at the values that were tried, which ascend. */
 import { unique } from '../../../std/lists.ts'
-import { type Boundary, failsToHold, holds, type LimitTrial } from '../../model/limit.ts'
+import { type Boundary, failsToHold, holds, type LimitTrial } from '../../model/results/limit.ts'
 
 const decidedTrials = (trials: readonly LimitTrial[]): readonly LimitTrial[] =>
   trials.filter(({ verdict }) => verdict !== 'undecided')

@@ -12,7 +12,13 @@ import type { World } from '../../../cluster/world.ts'
 import { counted } from '../../../std/plural.ts'
 import { variedValueText } from '../../findings/checks/limit-text.ts'
 import { BATCH_IDS, type Executor, IN_ORDER, inOrderUntil } from '../../model/executor.ts'
-import { failsToHold, type Limit, type LimitTrial, type ProgramTrial, type Variation } from '../../model/limit.ts'
+import {
+  failsToHold,
+  type Limit,
+  type LimitTrial,
+  type ProgramTrial,
+  type Variation,
+} from '../../model/results/limit.ts'
 import type { LoadedInputs } from '../inputs/inputs.ts'
 import { boundaryOf, failureToShow, marginalValuesOf } from './boundary.ts'
 import { resolveTarget } from './resolve-target.ts'

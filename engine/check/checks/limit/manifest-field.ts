@@ -8,7 +8,7 @@ import { getObject } from '../../../etcd/store.ts'
 import { closestName } from '../../../std/did-you-mean.ts'
 import { isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import { sortedKeys } from '../../../std/sorted.ts'
-import type { Application } from '../../model/application.ts'
+import type { Application } from '../../model/applications/application.ts'
 import {
   builtInKindOf,
   type FieldPath,
@@ -17,10 +17,10 @@ import {
   namespaceOf,
   objectIdOf,
   titleOf,
-} from '../../model/identity.ts'
-import type { VariedSubject } from '../../model/limit.ts'
-import { fieldPath, type Manifest } from '../../model/manifest.ts'
-import { lookupKey } from '../../model/workload.ts'
+} from '../../model/objects/identity.ts'
+import { fieldPath, type Manifest } from '../../model/objects/manifest.ts'
+import { lookupKey } from '../../model/objects/workload.ts'
+import type { VariedSubject } from '../../model/results/limit.ts'
 import type { LoadedInputs } from '../inputs/inputs.ts'
 import type { CheckSetup, ResolvedTarget } from './target.ts'
 

@@ -1,7 +1,7 @@
 /** The types of what `spec.vary` names, once it has been found among the inputs of a Check. */
 import type { World } from '../../../cluster/world.ts'
 import type { VariationMistake } from '../../findings/checks/invalid-variation.ts'
-import type { Environment } from '../../model/environment.ts'
+import type { Environment } from '../../model/applications/environment.ts'
 import type { CheckFile } from '../file/check-file.ts'
 import type { LoadedInputs } from '../inputs/inputs.ts'
 

@@ -10,9 +10,9 @@ import { checkNotStartedRule } from '../../findings/checks/check-not-started.ts'
 import { checkStepFailedRule } from '../../findings/checks/check-step-failed.ts'
 import { invalidCheckRule } from '../../findings/checks/invalid-check.ts'
 import { causeUnder } from '../../findings/rule.ts'
-import type { CheckResult } from '../../model/check-result.ts'
-import { type Finding, headline, isBlockingError } from '../../model/finding.ts'
-import type { LimitFailure, LimitTrial, ProgramTrial, TrialVerdict } from '../../model/limit.ts'
+import { type Finding, headline, isBlockingError } from '../../model/findings/finding.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
+import type { LimitFailure, LimitTrial, ProgramTrial, TrialVerdict } from '../../model/results/limit.ts'
 
 export type TrialOutcome = Pick<
   CheckResult,

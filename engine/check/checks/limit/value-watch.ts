@@ -3,7 +3,7 @@
  * `spec.vary`, such as a number of replicas.
  */
 import type { World } from '../../../cluster/world.ts'
-import { holds, type LimitTrial } from '../../model/limit.ts'
+import { holds, type LimitTrial } from '../../model/results/limit.ts'
 import type { VariedTarget } from './target.ts'
 
 export interface ValueWatch {

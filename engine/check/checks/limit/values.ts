@@ -5,7 +5,7 @@
  * tried, and the search bisects wherever the result changes.
  */
 import { unique } from '../../../std/lists.ts'
-import type { Variation } from '../../model/limit.ts'
+import type { Variation } from '../../model/results/limit.ts'
 
 /** A range with at most this many values is tried in full. */
 const MAX_SMALL_RANGE = 12

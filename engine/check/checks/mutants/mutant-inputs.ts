@@ -7,9 +7,9 @@
 import { PLANTED_MISTAKE_FILE, type PlantedMistake, withMistake } from '../../../kubectl/planted-mistake.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { formatYaml } from '../../../std/yaml.ts'
-import type { Application } from '../../model/application.ts'
-import { objectIdOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { objectIdOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { Mutation } from '../../mutations/mutation.ts'
 import type { LoadedInputs } from '../inputs/inputs.ts'
 

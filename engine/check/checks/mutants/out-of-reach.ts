@@ -6,7 +6,7 @@
  * block. The report says so and the command does not fail, so the user must make that mistake by hand to test the ban.
  */
 import { closestName } from '../../../std/did-you-mean.ts'
-import { kindOf } from '../../model/identity.ts'
+import { kindOf } from '../../model/objects/identity.ts'
 import type { Edit } from '../../mutations/mutation.ts'
 import { allExpectationsOf, appliesThroughout } from '../file/check-file.ts'
 import { type Ban, banOf } from './bans.ts'

@@ -1,5 +1,5 @@
 /** The result of `kubefold check --mutate`, as its JSON has it. A mutant is a copy of the manifests with one mistake. */
-import type { Place } from '../../model/finding.ts'
+import type { Place } from '../../model/findings/finding.ts'
 
 /**
  * Only a broken expectation has `caught` a mutant, and it is `missed` if every Check that deploys it holds. The others fail for a reason that

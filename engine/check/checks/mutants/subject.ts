@@ -1,9 +1,9 @@
 /** A Check under test, and its run on the unchanged manifests. */
 
-import type { CheckResult } from '../../model/check-result.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { headline, isBlockingError } from '../../model/finding.ts'
-import { nameOf } from '../../model/identity.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { headline, isBlockingError } from '../../model/findings/finding.ts'
+import { nameOf } from '../../model/objects/identity.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
 import type { CheckOptions } from '../check-options.ts'
 import type { CheckFile } from '../file/check-file.ts'
 import { readCheckFile } from '../file/read-check.ts'

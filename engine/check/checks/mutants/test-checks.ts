@@ -7,8 +7,8 @@
  * That round depends on the results of the first, which only the main thread has.
  */
 import { BATCH_IDS, IN_ORDER } from '../../model/executor.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 import { maskResult } from '../../report/mask/mask-results.ts'
 import { allExpectationsOf } from '../file/check-file.ts'
 import { secretsOfCheck } from '../inputs/check-secrets.ts'

@@ -2,7 +2,7 @@
 
 import { counted } from '../../../std/plural.ts'
 import { printable, withoutWorkflowCommand } from '../../../std/printable.ts'
-import type { Place } from '../../model/finding.ts'
+import type { Place } from '../../model/findings/finding.ts'
 import { expectationsAndPartsOf, mutationOutcomeOf } from './outcome.ts'
 import {
   MUTANT_OUTCOMES,

@@ -3,7 +3,7 @@
 import { minutes } from '../../../std/time.ts'
 import { checkNotStartedRule } from '../../findings/checks/check-not-started.ts'
 import { checkStepFailedRule } from '../../findings/checks/check-step-failed.ts'
-import { kindOf } from '../../model/identity.ts'
+import { kindOf } from '../../model/objects/identity.ts'
 import { allExpectationsOf, type CheckFile } from '../file/check-file.ts'
 import { runValidCheck } from '../run-check.ts'
 import { expectationKey } from './expectations.ts'

@@ -2,7 +2,7 @@
 import { boundedCache, getOrCompute } from '../../../std/cache.ts'
 import { unique } from '../../../std/lists.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
-import type { CheckSource, RunPlan } from '../../model/run-plan.ts'
+import type { CheckSource, RunPlan } from '../../model/runs/run-plan.ts'
 import { maskResult } from '../../report/mask/mask-results.ts'
 import { environmentOfCheck } from '../check-options.ts'
 import { missingControllers } from '../controllers.ts'

@@ -7,7 +7,7 @@ import type { CheckProblemText } from '../../../conditions/problems/problem-text
 import { evaluate } from '../../../lang/cel/interpreter.ts'
 import { isErrorValue } from '../../../lang/cel/values.ts'
 import { getOrCompute } from '../../../std/cache.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 import { celValueText, scopesOf } from '../explain/explain.ts'
 
 interface FrameValue {

@@ -1,9 +1,9 @@
 /** Writes a remedy into the files of a source. */
 
 import { editedFilesOf } from '../../fixes/patch/edited-files.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
-import type { CheckSource } from '../../model/run-plan.ts'
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import type { CheckSource } from '../../model/runs/run-plan.ts'
 import { changedStep, withChangedHereDocuments } from '../advice/changed-inputs.ts'
 import { patchesOfCheck } from '../advice/check-patches.ts'
 import { manifestsInSteps } from '../inputs/inputs.ts'

@@ -4,7 +4,7 @@ import { readShared } from '../../../cluster/history.ts'
 import { FAULT_KINDS } from '../../../search/faults/catalogue.ts'
 import { sum } from '../../../std/lists.ts'
 import { hours } from '../../../std/time.ts'
-import type { CheckSource, RunPlan } from '../../model/run-plan.ts'
+import type { CheckSource, RunPlan } from '../../model/runs/run-plan.ts'
 
 const MAX_PLANNED_FAULTS = 100
 const MAX_TITLES = 100

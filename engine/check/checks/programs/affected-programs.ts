@@ -4,7 +4,7 @@
  */
 import { seconds } from '../../../std/time.ts'
 import type { FailingPrograms } from '../../findings/checks/program-wording.ts'
-import type { ProgramFact, Shutdown } from '../../model/ordinary-program.ts'
+import type { ProgramFact, Shutdown } from '../../model/runs/ordinary-program.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { failsUnderFaults } from '../run/failure.ts'
 import { chanceInRun } from '../verdicts/lucky-requests.ts'

@@ -4,7 +4,7 @@
  */
 
 import type { UndecidedReason } from '../../findings/checks/undecided-wording.ts'
-import type { ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
+import type { ProgramCondition, ProgramFact } from '../../model/runs/ordinary-program.ts'
 import type { CheckFile, Expectation } from '../file/check-file.ts'
 import { stepError } from '../run/failure.ts'
 import { conditionOf, withFewestFacts } from './shrink-facts.ts'

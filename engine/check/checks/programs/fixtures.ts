@@ -1,6 +1,7 @@
 /** Builders for the tests of ordinary programs. */
-import type { CheckResult } from '../../model/check-result.ts'
-import { findingText } from '../../model/finding.ts'
+
+import { findingText } from '../../model/findings/finding.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
 import { runCheckOf, type WorkloadFields, workload } from '../exhaustive-fixtures.ts'
 
 export const PROBE = { readinessProbe: { httpGet: { path: '/ready', port: 80 }, periodSeconds: 2 } }

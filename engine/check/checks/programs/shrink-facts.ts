@@ -6,8 +6,8 @@ import { fewest, least } from '../../../search/shrink.ts'
 import { unique } from '../../../std/lists.ts'
 import { seconds } from '../../../std/time.ts'
 import { TRAFFIC_DEFAULTS } from '../../../traffic/settings.ts'
-import { kindInTitle } from '../../model/identity.ts'
-import type { FactLimit, ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
+import { kindInTitle } from '../../model/objects/identity.ts'
+import type { FactLimit, ProgramCondition, ProgramFact } from '../../model/runs/ordinary-program.ts'
 import { type ProgramFailure, type Programs, repeatFailure } from './trials.ts'
 
 /** Returns the failure with the fewest facts. It has none if the plain stand-in fails too, under faults that the search had not tried. */

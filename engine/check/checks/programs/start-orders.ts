@@ -5,7 +5,7 @@
  * Only a condition that relates the Pods of several workloads can tell one order from another, so other Checks get no further runs.
  */
 import { unique } from '../../../std/lists.ts'
-import type { ProgramFact } from '../../model/ordinary-program.ts'
+import type { ProgramFact } from '../../model/runs/ordinary-program.ts'
 import { type CheckFile, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
 import type { InitialState } from '../run/check-run.ts'
 import { podsInvolvedIn } from '../run/involved-pods.ts'

@@ -3,7 +3,7 @@ import { act } from '../../../cluster/run.ts'
 import type { AssumedProgram } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
-import { type CallFact, type ProgramFact, pathsWithCalls } from '../../model/ordinary-program.ts'
+import { type CallFact, type ProgramFact, pathsWithCalls } from '../../model/runs/ordinary-program.ts'
 import type { InitialState } from '../run/check-run.ts'
 
 const callsAmong = (facts: readonly ProgramFact[]): readonly CallFact[] => facts.filter((fact) => fact.type === 'call')

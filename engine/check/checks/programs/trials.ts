@@ -7,7 +7,7 @@
 
 import type { FaultKind } from '../../../search/faults/catalogue.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
-import { ORDINARY_PROGRAM, type ProgramFact } from '../../model/ordinary-program.ts'
+import { ORDINARY_PROGRAM, type ProgramFact } from '../../model/runs/ordinary-program.ts'
 import { retargetedSteps } from '../advice/replay.ts'
 import type { CheckFile, Expectation, Step } from '../file/check-file.ts'
 import type { CheckRun, InitialState } from '../run/check-run.ts'

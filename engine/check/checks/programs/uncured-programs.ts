@@ -2,7 +2,7 @@
  * Finds the programs that a fix does not cure. A preStop hook lets a release pass with the plain stand-in, for example, but without a
  * readiness probe only if the program starts at once.
  */
-import type { ProgramCondition } from '../../model/ordinary-program.ts'
+import type { ProgramCondition } from '../../model/runs/ordinary-program.ts'
 import { conditionOf, withFewestFacts } from './shrink-facts.ts'
 import { factSetsOf, maySendSigterm, type ProgramFailure, type Programs, remainingFailure } from './trials.ts'
 

@@ -1,5 +1,5 @@
 /** The sets of facts that the search of programs tries one after the other, and the expectations for which each is worth its runs. */
-import type { ProgramFact } from '../../model/ordinary-program.ts'
+import type { ProgramFact } from '../../model/runs/ordinary-program.ts'
 import type { Expectation } from '../file/check-file.ts'
 import { dependsOnStartedPods, observesRequests } from '../run/unknown-effects.ts'
 import { limitsCount, longJobFactsOf, longMigrationFactsOf, ordersPodsAfterJob } from './long-jobs.ts'

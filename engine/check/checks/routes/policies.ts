@@ -3,9 +3,9 @@ import type { KubeObject } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'
 import { isMap, type JsonValue, jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import { builtInKindOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import { builtInKindOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import { isUnmodelledRoutingObject } from '../traffic/unmodelled-routing.ts'
 
 /** What the requests of one client pass. */

@@ -15,7 +15,7 @@ import { type Outage, observeOutage, ongoingOutage } from '../../../search/monit
 import { groupBy } from '../../../std/group-by.ts'
 import { sum } from '../../../std/lists.ts'
 import { isWorking, serviceRoutesOf, serviceTitle, workingRoutes } from '../../deploy/monitor/routes.ts'
-import type { Unavailability } from '../../model/check-result.ts'
+import type { Unavailability } from '../../model/results/check-result.ts'
 import { conditionsOf, type Expectation } from '../file/check-file.ts'
 import { workloadOfPod } from './pod-workload.ts'
 

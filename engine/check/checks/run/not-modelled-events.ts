@@ -5,7 +5,7 @@ import { storeOf, type World } from '../../../cluster/world.ts'
 import { eventsSince, getObject, listObjects } from '../../../etcd/store.ts'
 import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { memoize } from '../../../std/cache.ts'
-import type { Assumption } from '../../model/assumption.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import { noticesSince, outputEnd } from './commands.ts'
 
 const REASON = 'NotModelled'

@@ -37,8 +37,8 @@ import { clientResponseOf, newEvaluation } from '../../../traffic/responses.ts'
 import type { TrafficSource } from '../../../traffic/settings.ts'
 import { type SourceState, sourceClientId, sourceNamed } from '../../../traffic/state.ts'
 import { summarize } from '../../../traffic/statistics.ts'
-import type { TrafficResult } from '../../model/run-metrics.ts'
-import { TICK } from '../../model/simulated-time.ts'
+import type { TrafficResult } from '../../model/runs/run-metrics.ts'
+import { TICK } from '../../model/runs/simulated-time.ts'
 
 /** Requests arrive at random. If this many are expected to fail, at least one does in 95 % of real runs. */
 const CERTAIN_COUNT = 3

@@ -7,7 +7,7 @@ import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { objectsSeenBy } from '../../../conditions/seen-objects.ts'
 import { SCHEDULED_TIMESTAMP } from '../../../kinds/batch/cronjob/annotations.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import type { SeenCount } from '../../model/check-result.ts'
+import type { SeenCount } from '../../model/results/check-result.ts'
 
 export interface Sightings {
   /** By UID. */

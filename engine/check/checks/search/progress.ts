@@ -3,7 +3,7 @@
  * reports it, so a caller that spreads the runs puts the events back in order.
  */
 import { parametersFrom } from '../../../search/faults/catalogue.ts'
-import type { PlannedFault, RunPlan } from '../../model/run-plan.ts'
+import type { PlannedFault, RunPlan } from '../../model/runs/run-plan.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { failsUnderFaults } from '../run/failure.ts'
 

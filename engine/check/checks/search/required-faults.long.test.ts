@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { runChecks } from '../run-checks.ts'
 
 const podSpec = (more = '') => `{containers: [{name: main, image: "nginx:1.27"}], ${more}}`

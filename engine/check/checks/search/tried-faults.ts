@@ -3,7 +3,7 @@
 import { type FaultKind, hasDuration } from '../../../search/faults/catalogue.ts'
 import { unique, uniqueSorted } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
-import type { KindCoverage } from '../../model/fault-coverage.ts'
+import type { KindCoverage } from '../../model/runs/fault-coverage.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { ascendingTimes } from './exhaustive/coverage.ts'
 import type { RequiredFault } from './required-faults.ts'

@@ -1,9 +1,9 @@
 /** Finds the autoscalers that would follow the traffic in a real cluster, by a metric that the simulation does not have. */
 import { scaleTargetTitle } from '../../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler } from '../../../api/types.generated.ts'
-import { kindOf, namespaceOf, titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { kindOf, namespaceOf, titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export interface UnmodelledAutoscaler {
   readonly title: string

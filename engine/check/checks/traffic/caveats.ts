@@ -1,6 +1,6 @@
 /** Says what a `held` verdict about traffic does not show. */
 
-import type { TrafficResult } from '../../model/run-metrics.ts'
+import type { TrafficResult } from '../../model/runs/run-metrics.ts'
 import { type CheckFile, type Expectation, trafficQueriesOf } from '../file/check-file.ts'
 
 /**

@@ -2,9 +2,9 @@
 
 import { readConfig } from '../../config/read.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
-import type { CheckResult, Verdict } from '../../model/check-result.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { findingText } from '../../model/finding.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { findingText } from '../../model/findings/finding.ts'
+import type { CheckResult, Verdict } from '../../model/results/check-result.ts'
 import { inputSource } from '../inputs/input-source.ts'
 import { inputsFor } from '../inputs/inputs.ts'
 import { runCheck } from '../run-check.ts'

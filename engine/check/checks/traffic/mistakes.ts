@@ -17,7 +17,7 @@ import type { CallGraph } from '../../../traffic/graph.ts'
 import { describesServer, pathKeyFor } from '../../../traffic/paths.ts'
 import type { RequestCost, TrafficSource } from '../../../traffic/settings.ts'
 import type { MisusedTrafficField, TrafficMistake } from '../../findings/config/invalid-traffic.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type ApplicationContainer, probedPathsOf, requestedPathOf } from '../../rules/images/application-containers.ts'
 import { isSpareDefault, mayAssembleImages, possibleImagesIn, whyUnused } from '../../rules/images/unused-rules.ts'
 import {

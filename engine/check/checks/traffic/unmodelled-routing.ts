@@ -1,10 +1,10 @@
 /** Lists the objects and annotations that can change where real requests go, and that traffic ignores. */
 import { ANNOTATION_PREFIX, ANNOTATIONS } from '../../../controllers/ingress/settings.ts'
 import { INGRESS_ANNOTATION } from '../../../controllers/ingress/warnings.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 
 /**
  * Matches the API group of a service mesh, an Ingress controller, a network plugin or a cloud load balancer, as in

@@ -14,8 +14,8 @@ import { unique } from '../../../std/lists.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import type { ViolationLength } from '../../findings/checks/check-broken.ts'
 import type { Spread } from '../../findings/checks/failure-spread.ts'
-import type { Counterexample } from '../../model/check-result.ts'
-import type { RunSeries, TrafficResult } from '../../model/run-metrics.ts'
+import type { Counterexample } from '../../model/results/check-result.ts'
+import type { RunSeries, TrafficResult } from '../../model/runs/run-metrics.ts'
 import { type PastWatch, watchPast } from '../causes/watch.ts'
 import {
   type CheckFile,

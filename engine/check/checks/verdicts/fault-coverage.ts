@@ -2,7 +2,7 @@
 
 import { FAULT_KINDS, hasDuration } from '../../../search/faults/catalogue.ts'
 import { sum } from '../../../std/lists.ts'
-import type { CheckCoverage, FaultCoverage, KindCoverage, Omission } from '../../model/fault-coverage.ts'
+import type { CheckCoverage, FaultCoverage, KindCoverage, Omission } from '../../model/runs/fault-coverage.ts'
 import type { CheckFile, FaultBudget } from '../file/check-file.ts'
 import type { SearchResult } from '../search/result.ts'
 import { triedKindCoverage } from '../search/tried-faults.ts'

@@ -1,6 +1,6 @@
 import '../../../parts/index.ts'
 import { expect, test } from 'vitest'
-import { verdictDetailLines } from '../../model/check-result.ts'
+import { verdictDetailLines } from '../../model/results/check-result.ts'
 import { checkOptionsFor, runBriefly, workload } from '../exhaustive-fixtures.ts'
 import { runCheck } from '../run-check.ts'
 

@@ -22,9 +22,15 @@ import type { RunReproduction } from '../../findings/checks/check-wording.ts'
 import { type InvalidCheckCause, invalidCheckRule } from '../../findings/checks/invalid-check.ts'
 import type { ViolationAdvice } from '../../findings/checks/violation-advice.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { CheckResult, Counterexample, ExpectationResult, FaultBounds, Verdict } from '../../model/check-result.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type {
+  CheckResult,
+  Counterexample,
+  ExpectationResult,
+  FaultBounds,
+  Verdict,
+} from '../../model/results/check-result.ts'
 import type { Expectation } from '../file/check-file.ts'
 import type { LocateInCheck } from '../file/locate.ts'
 import { tellStory } from '../playback/story/story.ts'

@@ -8,7 +8,7 @@ import type { ServedKind } from '../../../api/schema.ts'
 import { invalidLeaves, type TypedField } from '../../../diagnosis/manifests/typed-fields.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { isList, type JsonObject, type JsonValue, toPlainJson } from '../../../std/json-value.ts'
-import type { ApiError } from '../../model/api-error.ts'
+import type { ApiError } from '../../model/findings/api-error.ts'
 import { parseDecodeError } from './parse-api-error.ts'
 
 export interface UndecodableField extends TypedField {

@@ -3,7 +3,7 @@
  * field that is defaulted from the wrong one, and each CEL rule that it affects.
  */
 import { groupBy } from '../../../std/group-by.ts'
-import type { ApiError } from '../../model/api-error.ts'
+import type { ApiError } from '../../model/findings/api-error.ts'
 import { parseCelProblem } from './parse-api-error.ts'
 
 /** If all versions have the same schema, the API server names these fields of its internal type, which no manifest has. */

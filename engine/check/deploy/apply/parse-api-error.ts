@@ -5,8 +5,8 @@
  */
 import type { FieldError } from '../../../api/field-error.ts'
 import type { Status } from '../../../api/status.ts'
-import type { ApiError, ApiErrorType, ApiWarning, WrongType } from '../../model/api-error.ts'
-import { minorText } from '../../model/kubernetes-version.ts'
+import type { ApiError, ApiErrorType, ApiWarning, WrongType } from '../../model/findings/api-error.ts'
+import { minorText } from '../../model/versions/kubernetes-version.ts'
 
 /** How each type of error begins, after the field. */
 const ERROR_TYPES: readonly (readonly [start: RegExp, type: ApiErrorType])[] = [

@@ -1,6 +1,6 @@
 /** Tells a variable that is merely repeated from one that gets two different values. */
 import { jsonAtPath, jsonEquals, jsonListAt } from '../../../std/json-value.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** If the path is that of an entry of `env`, the earlier entry that gives the same variable another value, such as `env[0]`. */
 export function overriddenEntryOf({ object }: Manifest, path: readonly string[]): string | undefined {

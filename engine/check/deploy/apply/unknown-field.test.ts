@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { suggestCustomField } from '../../../diagnosis/manifests/field-suggestion.ts'
 import { fieldSuggestionText } from '../../findings/manifests/schema-wording.ts'
-import { fieldPath } from '../../model/manifest.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 
 const TEXT = { type: 'string' }
 const struct = (properties) => ({ type: 'object', properties })

@@ -7,12 +7,12 @@ import { isMisspelling, similarName } from '../../../std/similar-name.ts'
 import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
 import { unknownKindRule } from '../../findings/manifests/unknown-kind.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Finding } from '../../model/finding.ts'
-import { groupOf, kindOf, locationIn, nameOf } from '../../model/identity.ts'
-import { isConfigurationFile, isMeantAsBuiltIn } from '../../model/kinds.ts'
-import { SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { groupOf, kindOf, locationIn, nameOf } from '../../model/objects/identity.ts'
+import { isConfigurationFile, isMeantAsBuiltIn } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
+import { SIMULATED_MINOR } from '../../model/versions/kubernetes-version.ts'
 
 /** @param minor The version of Kubernetes that serves `served`. Undefined if they are the kinds of CRDs. */
 function notServed(manifest: Manifest, served: readonly ServedKind[], minor: number | undefined): Finding {

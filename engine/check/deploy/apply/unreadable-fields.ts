@@ -14,9 +14,9 @@ import {
   withJsonAtPath,
   withoutKey,
 } from '../../../std/json-value.ts'
-import type { ApiError } from '../../model/api-error.ts'
-import { type FieldPath, hasPathPrefix } from '../../model/identity.ts'
-import { fieldPath } from '../../model/manifest.ts'
+import type { ApiError } from '../../model/findings/api-error.ts'
+import { type FieldPath, hasPathPrefix } from '../../model/objects/identity.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 import { parseMissingEntry } from './parse-api-error.ts'
 
 /** An unknown field, or one with a value that cannot be decoded. */

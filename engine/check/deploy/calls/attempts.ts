@@ -1,7 +1,7 @@
 /** Pairs each call of a workload with its predicted outcome. */
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import type { Service } from '../../../api/types.generated.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
 import { connectionsOfContainer, type ExpectedConnection, expectedConnectionsOf } from './calls.ts'
 import type { Inventories } from './inventories.ts'
 import { type ConnectionOutcome, predictOutcome } from './outcome.ts'

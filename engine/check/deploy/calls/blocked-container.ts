@@ -2,8 +2,8 @@
 
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import type { World } from '../../../cluster/world.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Workload } from '../../model/workload.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import { predictContainerConnections } from './attempts.ts'
 import { blockedLookupProblem, type CallProblem, callProblem, failedConnectionProblem } from './call-problems.ts'
 import { connectionsOfContainer, type ExpectedConnection } from './calls.ts'

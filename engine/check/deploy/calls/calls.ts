@@ -15,7 +15,7 @@ import {
 } from '../../../links/addresses/addresses.ts'
 import { type KeyValuePair, keyValuePairsIn } from '../../../links/addresses/fields.ts'
 import { sizedCache } from '../../../std/cache.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import { type ContainerConfig, type ContainerConfigValue, containerConfigOf } from './container-config.ts'
 import type { Inventories } from './inventories.ts'
 

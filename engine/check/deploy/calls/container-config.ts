@@ -5,7 +5,7 @@
 
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import { onlyRecordsHost } from '../../../links/addresses/recorded-hosts.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import { flagOfWord } from '../container/commands.ts'
 import { type ReceivedContainer, receivedContainerOf } from '../container/received-container.ts'
 import type { ConfigKind, ReceivedText } from '../container/received-text.ts'

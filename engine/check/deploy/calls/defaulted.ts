@@ -14,8 +14,8 @@ import { wholeShapeOf } from '../../../apiserver/resources.ts'
 import { strategyFor } from '../../../kinds/index.ts'
 import { memoize } from '../../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, toPlainJson } from '../../../std/json-value.ts'
-import { builtInKindOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { builtInKindOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** The object of a built-in kind in its storage version, with its namespace. Fields that cannot be decoded are missing. */
 export const storedFormOf = memoize((manifest: Manifest): KubeObject => {

@@ -2,8 +2,8 @@
 
 import type { KubeObject } from '../../../api/object.ts'
 import type { LabelSelector } from '../../../api/selector.ts'
-import type { ObjectQueries } from '../../model/object-queries.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import type { ObjectQueries } from '../../model/objects/object-queries.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
 
 /** The application's own objects come first. */
 export type Inventories = readonly ObjectQueries[]

@@ -8,7 +8,7 @@ import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { mentionsPort } from '../../../links/pod-ports.ts'
 import { connect } from '../../../node/network/trace.ts'
 import { memoize, optimizationsEnabled } from '../../../std/cache.ts'
-import type { DecodedManifest } from '../../model/workload.ts'
+import type { DecodedManifest } from '../../model/objects/workload.ts'
 
 const externalIpsIn = memoize(
   (world: World) =>

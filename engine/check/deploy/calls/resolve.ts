@@ -9,8 +9,8 @@ import { isClusterDomainName, startsWithOrdinalName } from '../../../links/addre
 import { serviceNameIn } from '../../../links/addresses/hosts.ts'
 import { DEFAULT_DNS, resolvConfOn } from '../../../node/kubelet/network/pod-dns.ts'
 import { memoizeByString } from '../../../std/cache.ts'
-import { controllerSpecOf } from '../../model/controller-spec.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import { controllerSpecOf } from '../../model/objects/controller-spec.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
 import { findIn, type Inventories, selectedIn } from './inventories.ts'
 
 export type Resolution =

@@ -13,8 +13,8 @@ import { type ServiceName, serviceNameIn } from '../../../links/addresses/hosts.
 import { getOwn } from '../../../std/own.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
 import type { HostRemedy } from '../../findings/calls/failed-call.ts'
-import { controllerSpecOf } from '../../model/controller-spec.ts'
-import type { Workload } from '../../model/workload.ts'
+import { controllerSpecOf } from '../../model/objects/controller-spec.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import type { ExpectedConnection } from './calls.ts'
 import { allIn, hasNamespace, type Inventories, selectedIn } from './inventories.ts'
 

@@ -3,11 +3,11 @@ import type { HorizontalPodAutoscaler, Node } from '../../../api/types.generated
 import type { World } from '../../../cluster/world.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import { sum } from '../../../std/lists.ts'
-import { hookEvents } from '../../model/hooks.ts'
-import { objectIdOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Workload } from '../../model/workload.ts'
+import { hookEvents } from '../../model/objects/hooks.ts'
+import { objectIdOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import { resourceAmount } from '../setup/placement.ts'
 
 const requestOfPod = ({ spec }: Workload, resource: string): number =>

@@ -5,7 +5,7 @@ import type { MachineSpecification } from '../../../node/machine-state.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import { seconds } from '../../../std/time.ts'
-import type { FreeNode } from '../../model/live-cluster.ts'
+import type { FreeNode } from '../../model/applications/live-cluster.ts'
 import { newSession, send } from '../apply/apply.ts'
 import { NO_NODES, startCluster, withMachines } from '../apply/start.ts'
 

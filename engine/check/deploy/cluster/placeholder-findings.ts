@@ -6,11 +6,11 @@
 import { missingObjectRule, objectNotInInput } from '../../findings/cluster/missing-object.ts'
 import { apiErrorOf } from '../../findings/manifests/api-errors.ts'
 import { causeUnder, createFinding } from '../../findings/rule.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import { baselineIdOf } from '../../model/baseline-id.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import type { Finding } from '../../model/finding.ts'
-import { kindOf, locationIn, namespaceOf, pathText, titleOf } from '../../model/identity.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import { baselineIdOf } from '../../model/findings/baseline-id.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { kindOf, locationIn, namespaceOf, pathText, titleOf } from '../../model/objects/identity.ts'
 import { isMadeUp } from '../setup/planning.ts'
 
 /** The finding about the reference to each placeholder whose name the API server refuses, by the title of the placeholder. */

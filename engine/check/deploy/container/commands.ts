@@ -5,8 +5,8 @@
  */
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import type { Command } from '../../../links/values/shell.ts'
-import type { FieldPath } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { ReceivedText } from './received-text.ts'
 import { expandedText, type Variables } from './variables.ts'
 

@@ -7,9 +7,9 @@ import { textOfBase64 } from '../../../std/base64.ts'
 import { memoize } from '../../../std/cache.ts'
 import { DECRYPTED_STAND_IN, isCiphertext } from '../../load/files/sops.ts'
 import type { ClusterQueries } from '../../load/references/cluster-queries.ts'
-import type { ObjectQueries } from '../../model/object-queries.ts'
-import { hasUnknownData } from '../../model/unknown-data.ts'
-import type { DecodedManifest } from '../../model/workload.ts'
+import type { ObjectQueries } from '../../model/objects/object-queries.ts'
+import { hasUnknownData } from '../../model/objects/unknown-data.ts'
+import type { DecodedManifest } from '../../model/objects/workload.ts'
 import { type ConfigKind, type ReceivedText, UNKNOWN_TEXT } from './received-text.ts'
 
 interface ConfigObject {

@@ -4,7 +4,7 @@
  * Each text keeps its origin. The expansion of variables and the projection of files are shared with the kubelet.
  */
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import { receivedCommandsOf } from './commands.ts'
 import { type ConfigInventory, configLookupIn } from './config-objects.ts'
 import { type ReceivedMount, receivedMountsOf } from './mounts.ts'

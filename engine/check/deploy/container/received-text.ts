@@ -1,6 +1,6 @@
 /** A text that a container receives as a variable, an argument or a file, with its origin. */
-import type { FieldPath } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export type ConfigKind = 'ConfigMap' | 'Secret'
 

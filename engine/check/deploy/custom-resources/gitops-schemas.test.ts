@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { readConfig } from '../../config/read.ts'
 import { gitOpsReleases } from '../../knowledge/gitops-schemas.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { KNOWN_GITOPS_TOOLS } from '../../model/gitops-version.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { KNOWN_GITOPS_TOOLS } from '../../model/versions/gitops-version.ts'
 import { checkSources } from '../../run.ts'
 
 function reported(fluxVersion, type, fields) {

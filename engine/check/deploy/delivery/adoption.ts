@@ -5,10 +5,10 @@
  */
 import { HELM_RELEASE_NAME_ANNOTATION } from '../../../api/well-known-names.ts'
 import { ownershipErrors } from '../../../helm/kube-client.ts'
-import type { DeliveryFailure } from '../../model/delivered.ts'
-import type { ReleaseOwner } from '../../model/delivery.ts'
-import { objectIdOf } from '../../model/identity.ts'
-import { writtenAnnotation } from '../../model/metadata.ts'
+import type { DeliveryFailure } from '../../model/applications/delivered.ts'
+import type { ReleaseOwner } from '../../model/applications/delivery.ts'
+import { objectIdOf } from '../../model/objects/identity.ts'
+import { writtenAnnotation } from '../../model/objects/metadata.ts'
 import { failureAt } from './rejections.ts'
 import { type DeliveryRun, getLive, type ManifestWithKind } from './run.ts'
 

@@ -5,12 +5,12 @@
 import type { Container } from '../../../api/types.generated.ts'
 import { hookFailedRule } from '../../findings/cluster/hook-failed.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { DeliveryStep, ToolName } from '../../model/delivery.ts'
-import type { Finding } from '../../model/finding.ts'
-import { type FieldPath, isBuiltIn, locationIn, nameOf, titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { isBatchWorkload, type Workload } from '../../model/workload.ts'
+import type { DeliveryStep, ToolName } from '../../model/applications/delivery.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { type FieldPath, isBuiltIn, locationIn, nameOf, titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { isBatchWorkload, type Workload } from '../../model/objects/workload.ts'
 import { manifestsWrittenBy } from './order.ts'
 
 interface AwaitedHook {

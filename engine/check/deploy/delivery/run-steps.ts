@@ -6,13 +6,13 @@
 import type { KubeObject } from '../../../api/object.ts'
 import type { History } from '../../../cluster/history.ts'
 import { toolOfManager } from '../../load/steps/tools.ts'
-import type { AppliedManifest } from '../../model/applied-manifest.ts'
-import type { DeliveryFailure, DeliveryResult } from '../../model/delivered.ts'
-import type { DeliveryStep, WriteMethod } from '../../model/delivery.ts'
-import { kindOf, objectIdOf, titleOf } from '../../model/identity.ts'
-import { isCustomResource } from '../../model/kinds.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import type { DeliveryFailure, DeliveryResult } from '../../model/applications/delivered.ts'
+import type { DeliveryStep, WriteMethod } from '../../model/applications/delivery.ts'
+import type { AppliedManifest } from '../../model/objects/applied-manifest.ts'
+import { kindOf, objectIdOf, titleOf } from '../../model/objects/identity.ts'
+import { isCustomResource } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import {
   type ApplyPhase,
   createMissingNamespaces,

@@ -3,10 +3,10 @@ import { upgradeRejectedRule } from '../../findings/changes/upgrade-rejected.ts'
 import { hookFailedRule } from '../../findings/cluster/hook-failed.ts'
 import type { StalledStep } from '../../findings/cluster/stalled-step.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { DeliveryFailure } from '../../model/delivered.ts'
-import type { ToolName } from '../../model/delivery.ts'
-import type { Finding, FindingLocation } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { DeliveryFailure } from '../../model/applications/delivered.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
+import type { Finding, FindingLocation } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export interface StalledStepFailure extends DeliveryFailure {
   readonly location: FindingLocation

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { builtInKindOf } from '../../model/identity.ts'
+import { builtInKindOf } from '../../model/objects/identity.ts'
 import { applyManifests } from '../apply/apply.ts'
 import {
   barePod,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isUnconfirmed } from '../../model/grade.ts'
+import { isUnconfirmed } from '../../model/findings/grade.ts'
 import { apiObject, claim, core, emptyCluster, envOf, job, manifestOf, service, statefulSet } from '../fixtures.ts'
 import { storedAs } from '../upgrade/prerequisites.ts'
 import { runSteps } from './run-steps.ts'

@@ -8,8 +8,8 @@ import { resolveImage } from '../../../images/registry/resolve-image.ts'
 import { modelLimitOf } from '../../../images/stand-in/model-limits.ts'
 import { isList, isMap, jsonAtPath } from '../../../std/json-value.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 interface ContainerInManifest {
   readonly pod: Pod

@@ -27,7 +27,7 @@ import { INIT_OOM_KILLED } from '../../../node/kubelet/cm/runtime-memory.ts'
 import { holderOfNodePort } from '../../../node/kubelet/network/host-sockets.ts'
 import { noticeSummary } from '../../../std/notice.ts'
 import { isWithin } from '../../../std/paths.ts'
-import { hasUnknownData } from '../../model/unknown-data.ts'
+import { hasUnknownData } from '../../model/objects/unknown-data.ts'
 import type { FailingContainer } from './failure-evidence.ts'
 
 type Doubt = (failure: FailingContainer) => string | undefined

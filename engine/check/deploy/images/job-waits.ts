@@ -10,8 +10,8 @@ import type { Container } from '../../../api/types.generated.ts'
 import { isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
 import type { ImageSettings } from '../../../images/registry/image-settings.ts'
 import { unique } from '../../../std/lists.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 const KUBECTL_REPOSITORY = /[/-]kubectl$|\/alpine\/k8s$/
 

@@ -2,7 +2,7 @@
 import { byTime } from '../../../search/plan.ts'
 import { type Folding, foldEntries, formatTimeline } from '../../../search/timeline.ts'
 import { seconds } from '../../../std/time.ts'
-import { durationText } from '../../model/simulated-time.ts'
+import { durationText } from '../../model/runs/simulated-time.ts'
 import { serviceTitle } from './routes.ts'
 import type { OutageSymptom } from './symptoms.ts'
 import type { Outage, Track, TrackEntry, WorkloadMonitor } from './tracks.ts'

@@ -6,9 +6,9 @@ import { resourceNameOf } from '../../../api/schema-table.ts'
 import type { Pod } from '../../../api/types.generated.ts'
 import { workloadTitleFor } from '../../../cluster/pod-workloads.ts'
 import { isPodReady } from '../../../kinds/core/pod/pod-state.ts'
-import type { AppliedManifest } from '../../model/applied-manifest.ts'
-import { isDeletedAfterInstall } from '../../model/hooks.ts'
-import { type DecodedManifest, type Workload, workloadsAmong } from '../../model/workload.ts'
+import type { AppliedManifest } from '../../model/objects/applied-manifest.ts'
+import { isDeletedAfterInstall } from '../../model/objects/hooks.ts'
+import { type DecodedManifest, type Workload, workloadsAmong } from '../../model/objects/workload.ts'
 
 /** A workload that keeps Pods running, as the API server stored it: its Pod spec has the defaults. */
 export interface DeployedWorkload extends Workload {

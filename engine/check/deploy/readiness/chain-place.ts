@@ -5,10 +5,10 @@ import type { World } from '../../../cluster/world.ts'
 import type { Chain, Link } from '../../../diagnosis/model/chain.ts'
 import { topWorkloadOf } from '../../../diagnosis/model/pod-owner.ts'
 import { getObject } from '../../../etcd/store.ts'
-import type { AppliedManifest } from '../../model/applied-manifest.ts'
-import type { Place } from '../../model/finding.ts'
-import { locationIn } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { AppliedManifest } from '../../model/objects/applied-manifest.ts'
+import { locationIn } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export interface InstalledManifests {
   readonly world: World

@@ -7,10 +7,10 @@ import { storageClassNameOf } from '../../../kinds/core/persistentvolume/storage
 import { classifyImage } from '../../load/prepare/image-class.ts'
 import { targetTitle } from '../../load/references/edge.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { titleOf } from '../../model/identity.ts'
-import { claimsOf, referencesOf } from '../../model/references.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import { claimsOf, referencesOf } from '../../model/objects/references.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
 import { backendsOf } from '../setup/selectors.ts'
 
 /** For the title of each object, the titles of those that it cannot become ready without. */

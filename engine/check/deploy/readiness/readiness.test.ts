@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readinessIn } from '../../../diagnosis/readiness/readiness.ts'
-import { storeAddressOf } from '../../model/applied-manifest.ts'
+import { storeAddressOf } from '../../model/objects/applied-manifest.ts'
 import {
   autoscaler,
   barePod,

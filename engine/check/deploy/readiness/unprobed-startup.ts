@@ -7,9 +7,9 @@ import type { ImageSettings } from '../../../images/registry/image-settings.ts'
 import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { startupTime } from '../../../node/programs/stand-in/server.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import { isBatchWorkload, type Workload } from '../../model/workload.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import { isBatchWorkload, type Workload } from '../../model/objects/workload.ts'
 
 /** It is 0 if the liveness probe kills the container first, because no wait helps then. */
 function unprobedStartupOf({ manifest }: Workload, container: Container, images: ImageSettings): Millis {

@@ -11,10 +11,10 @@ import {
   relatedOperator,
   type SoughtObject,
 } from '../../load/references/operators.ts'
-import type { ObjectName } from '../../model/cluster-listing.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import type { FieldPath } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { ObjectName } from '../../model/applications/cluster-listing.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { certainObjects, type OtherObjects } from './intended-objects.ts'
 import { addAssumption } from './planning.ts'
 

@@ -2,9 +2,9 @@
 import type { Fact } from '../../../cluster/fact.ts'
 import { AUTOSCALE_DEFAULTS, type AutoscaledPool, type AutoscaleTuning } from '../../../cluster/node-pools/state.ts'
 import { formatDuration } from '../../../std/duration.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { NodePool } from '../../model/config.ts'
-import type { Place } from '../../model/finding.ts'
+import type { NodePool } from '../../model/applications/config.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import { machinesOf } from './nodes.ts'
 
 const poolName = (index: number): string => `pool-${index + 1}`

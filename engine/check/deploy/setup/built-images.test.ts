@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { builtImageFinder } from '../../load/files/built-images.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { deployment, inventoryOf } from '../fixtures.ts'
 import { builtImageFallbacks } from './built-images.ts'
 import '../../../parts/index.ts'

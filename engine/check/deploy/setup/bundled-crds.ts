@@ -4,9 +4,9 @@
  */
 import type { JsonObject } from '../../../std/json-value.ts'
 import { BUNDLES, bundleOf } from '../../load/crds/bundled-crds.ts'
-import { crdSpecOf } from '../../model/as-written.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { groupOf, kindOf, nameOf } from '../../model/identity.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import { crdSpecOf } from '../../model/objects/as-written.ts'
+import { groupOf, kindOf, nameOf } from '../../model/objects/identity.ts'
 import { addAssumption, addPlaceholder } from './planning.ts'
 
 const definesKind = (definition: JsonObject, kind: string): boolean => crdSpecOf(definition).names?.kind === kind

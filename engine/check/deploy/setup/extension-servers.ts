@@ -4,11 +4,11 @@
  * only their results list these assumptions.
  */
 import type { APIService } from '../../../api/types.generated.ts'
-import { crdSpecOf } from '../../model/as-written.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import { crdSpecOf } from '../../model/objects/as-written.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 const backendAssumption = (manifest: Manifest, field: string, backend: string): Assumption => ({
   topic: 'add-ons',

@@ -13,10 +13,10 @@ import type {
 } from '../../../images/registry/image-settings.ts'
 import { nearestTag } from '../../../images/registry/nearest-tag.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { Environment } from '../../model/environment.ts'
-import type { FoundImage, MissingImage, PlatformImage } from '../../model/image-facts.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Environment } from '../../model/applications/environment.ts'
+import type { FoundImage, MissingImage, PlatformImage } from '../../model/applications/image-facts.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { describedPools } from './nodes.ts'
 
 function publishedPlatformFrom({ os, architecture, config }: PlatformImage): PublishedPlatform {

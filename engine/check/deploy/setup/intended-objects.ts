@@ -12,10 +12,10 @@ import { referencesWithCustomWorkloads } from '../../load/references/custom-work
 import { targetTitle } from '../../load/references/edge.ts'
 import { type GeneratedObject, isKnownProducer } from '../../load/references/generated-objects.ts'
 import { containsName } from '../../load/references/operators.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { builtInKindOf, nameOf, titleOf } from '../../model/identity.ts'
-import type { ObjectQueries } from '../../model/object-queries.ts'
-import type { Reference, ReferencedKind } from '../../model/references.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import { builtInKindOf, nameOf, titleOf } from '../../model/objects/identity.ts'
+import type { ObjectQueries } from '../../model/objects/object-queries.ts'
+import type { Reference, ReferencedKind } from '../../model/objects/references.ts'
 
 /** The objects that may be in the cluster besides those of the application. */
 export interface OtherObjects {

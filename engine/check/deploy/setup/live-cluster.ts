@@ -11,8 +11,9 @@ import { typeKeyOf } from '../../load/crds/crd-index.ts'
 import { crdsDefining } from '../../load/snapshot/admission.ts'
 import { requestedAddressesOf } from '../../load/snapshot/held-addresses.ts'
 import { usageWithout } from '../../load/snapshot/quotas.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import type { FreeNode, LiveCluster } from '../../model/applications/live-cluster.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import {
   builtInKindOf,
   groupOf,
@@ -23,10 +24,9 @@ import {
   objectIdOf,
   pathText,
   titleOf,
-} from '../../model/identity.ts'
-import type { FreeNode, LiveCluster } from '../../model/live-cluster.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { referencesOf } from '../../model/references.ts'
+} from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { referencesOf } from '../../model/objects/references.ts'
 import type { InferredPool } from './infer-nodes.ts'
 import { overrideStoredObject } from './planning.ts'
 

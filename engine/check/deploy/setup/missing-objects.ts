@@ -18,11 +18,11 @@ import { type AbsenceEvidence, judgeAbsence } from '../../load/absence/verdict.t
 import { referencesWithCustomWorkloads } from '../../load/references/custom-workloads.ts'
 import { targetTitle } from '../../load/references/edge.ts'
 import { creatorByName } from '../../load/references/operators.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { locationIn, pathText, titleOf } from '../../model/identity.ts'
-import { breaksLink, type LinkChange } from '../../model/link-change.ts'
-import type { Reference, ReferencedKind } from '../../model/references.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { locationIn, pathText, titleOf } from '../../model/objects/identity.ts'
+import { breaksLink, type LinkChange } from '../../model/objects/link-change.ts'
+import type { Reference, ReferencedKind } from '../../model/objects/references.ts'
 import {
   acceptsAsPresent,
   environmentDefinesAll,

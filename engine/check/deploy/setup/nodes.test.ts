@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { core, manifestOf } from '../fixtures.ts'
 import { DEFAULT_POOL } from './infer-nodes.ts'
 import { describedPools, machinesOf, nodeAssumptions } from './nodes.ts'

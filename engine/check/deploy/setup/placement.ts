@@ -12,8 +12,8 @@ import type {
 import { HOSTNAME_LABEL, OS_LABEL } from '../../../api/well-known-names.ts'
 import { allowedTopologyTerms } from '../../../controllers/csi/topology.ts'
 import { milliValueOfQuantity, parseQuantity, valueOfQuantity } from '../../../std/quantity.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import { isSatisfiedBy, labelChoices } from './node-labels.ts'
 import { claimsUsedBy, findStorageClass } from './storage-classes.ts'
 

@@ -3,11 +3,11 @@
  * substitutes. A placeholder is a made-up object in place of one that the input lacks.
  */
 import type { JsonObject } from '../../../std/json-value.ts'
-import type { Substitute } from '../../model/applied-manifest.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import type { FieldPath } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import type { Substitute } from '../../model/objects/applied-manifest.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export function addAssumption(
   setup: ClusterSetup,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { titleOf } from '../../model/identity.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import { barePod, claim, core, inventoryOf } from '../fixtures.ts'
 import { sharedObjects } from './shared-objects.ts'
 import '../../../parts/index.ts'

@@ -5,12 +5,12 @@
 
 import { unique } from '../../../std/lists.ts'
 import { admissionObjectsIn } from '../../load/references/admission-policies.ts'
-import { kindOf, namespaceOf } from '../../model/identity.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { ObjectQueries } from '../../model/object-queries.ts'
-import { referencesOf } from '../../model/references.ts'
-import type { DecodedManifest } from '../../model/workload.ts'
+import { kindOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { ObjectQueries } from '../../model/objects/object-queries.ts'
+import { referencesOf } from '../../model/objects/references.ts'
+import type { DecodedManifest } from '../../model/objects/workload.ts'
 
 /** Kinds that are copied, because their contents affect Pods. For other kinds, a made-up placeholder is enough. */
 const COPIED_KINDS = ['ConfigMap', 'Namespace', 'PriorityClass', 'Secret', 'ServiceAccount']

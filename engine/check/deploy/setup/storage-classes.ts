@@ -8,10 +8,10 @@ import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { STORAGE_CLASS_NAMES } from '../../knowledge/storage-class-names.ts'
 import { VOLUME_PROVISIONERS, type VolumeProvisioner } from '../../knowledge/volume-provisioners.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import type { ObjectQueries } from '../../model/object-queries.ts'
-import { type Claim, claimsOf } from '../../model/references.ts'
-import { lookupKey, type Workload } from '../../model/workload.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import type { ObjectQueries } from '../../model/objects/object-queries.ts'
+import { type Claim, claimsOf } from '../../model/objects/references.ts'
+import { lookupKey, type Workload } from '../../model/objects/workload.ts'
 
 export type VolumeScope = VolumeProvisioner['scope']
 

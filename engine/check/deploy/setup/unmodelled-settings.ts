@@ -1,9 +1,9 @@
 /** Reports an assumption for each setting of an applied object that the simulation does not act on. */
 import { NOT_MOUNTED, settingName, unmodelledSettings } from '../../../kinds/unmodelled-settings.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
-import type { AppliedManifest } from '../../model/applied-manifest.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import { titleOf } from '../../model/identity.ts'
+import type { AppliedManifest } from '../../model/objects/applied-manifest.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 
 /** external-components.ts has its own assumptions for volume sources and security profiles. */
 const REPORTED_ELSEWHERE = /\.volumes\[\d+\]\.\w+$|Profile$/

@@ -5,9 +5,9 @@ import type { ImageSettings } from '../../../images/registry/image-settings.ts'
 import { notReadyRule } from '../../findings/cluster/not-ready.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
-import type { Finding } from '../../model/finding.ts'
-import { locationIn } from '../../model/identity.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { locationIn } from '../../model/objects/identity.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 
 export const unpullableImages = (workloads: readonly Workload[], images: ImageSettings): readonly Finding[] =>
   workloads.flatMap((workload) =>

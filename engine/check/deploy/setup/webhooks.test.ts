@@ -1,6 +1,6 @@
 /** What is assumed about admission webhooks and extension API servers, and when their Pods decide the outcome. */
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { withWebhookFailures, withWebhooksForUpgrade } from '../cluster/webhook-failures.ts'
 import {
   apiObject,

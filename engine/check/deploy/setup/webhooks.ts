@@ -10,10 +10,10 @@ import type { Service, ValidatingWebhookConfiguration, WebhookClientConfig } fro
 import { type WebhookAssumption, webhookBackendOf } from '../../../apiserver/admission/policies/assumed-webhooks.ts'
 import type { Fact } from '../../../cluster/fact.ts'
 import { applyAction, type History } from '../../../cluster/history.ts'
-import type { ClusterSetup } from '../../model/cluster-setup.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import { type DecodedManifest, isBatchWorkload, type Workload } from '../../model/workload.ts'
+import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import { type DecodedManifest, isBatchWorkload, type Workload } from '../../model/objects/workload.ts'
 import { addAssumption } from './planning.ts'
 
 /** The fields that are read here are the same in both kinds. */

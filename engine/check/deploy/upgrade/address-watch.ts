@@ -11,7 +11,7 @@ import { allPods, storeOf, type World } from '../../../cluster/world.ts'
 import { type ConnectionFailureReason, storedServiceOf } from '../../../diagnosis/lookup/service-ports.ts'
 import { type Outage, observeOutage } from '../../../search/monitor.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import { TICK } from '../../model/simulated-time.ts'
+import { TICK } from '../../model/runs/simulated-time.ts'
 import { backendsAt, type ClientAddress, clientAddressesIn, connectionFailureAt } from './endpoints.ts'
 
 export interface Interruption extends Outage {

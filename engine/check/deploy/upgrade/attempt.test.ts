@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { deployment, manifestOf, runningWeb } from '../fixtures.ts'
 import { simulateUpgrade } from './attempt.ts'
 import '../../../parts/index.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clusterNodes } from '../../../diagnosis/lookup/cluster-state.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { applyManifests } from '../apply/apply.ts'
 import { claim, core, deployment, emptyCluster, manifestOf, runningWeb, setupFor } from '../fixtures.ts'
 import { preparePrerequisites, storedAs, withNodes } from './prerequisites.ts'

@@ -4,10 +4,10 @@
  */
 
 import { type JsonValue, jsonEquals } from '../../../std/json-value.ts'
-import type { Application } from '../../model/application.ts'
-import type { DeliveryTool } from '../../model/delivery.ts'
-import { type Finding, isBlockingError } from '../../model/finding.ts'
-import { titleOf } from '../../model/identity.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { DeliveryTool } from '../../model/applications/delivery.ts'
+import { type Finding, isBlockingError } from '../../model/findings/finding.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import type { ApplicationOptions, ResultWithInstallation } from '../cluster/installation.ts'
 
 export interface InstalledRevision extends ResultWithInstallation {

@@ -12,8 +12,8 @@ import { recordIn } from '../../../node/kubelet/compact-pod.ts'
 import { latestContainer, processById } from '../../../node/runtime/cri.ts'
 import { getSorted } from '../../../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../../std/time.ts'
-import type { DeliveryObserver, DeliveryResult } from '../../model/delivered.ts'
-import { hasRollouts } from '../../model/workload.ts'
+import type { DeliveryObserver, DeliveryResult } from '../../model/applications/delivered.ts'
+import { hasRollouts } from '../../model/objects/workload.ts'
 import {
   intervene,
   runMonitored,

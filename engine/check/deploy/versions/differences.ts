@@ -11,9 +11,9 @@ import type { UnsimulatedMistake } from '../../findings/manifests/invalid-manife
 import type { FieldSuggestion } from '../../findings/manifests/schema-wording.ts'
 import { enumOf, type FieldAvailability, fieldsOf, gateAvailability } from '../../knowledge/kubernetes-versions.ts'
 import { VALUE_RULES } from '../../knowledge/value-rules.ts'
-import { type AvailabilityByVersion, availabilityIn, isAvailableIn } from '../../model/availability.ts'
-import { type FieldPath, pathText } from '../../model/identity.ts'
-import { SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
+import { type FieldPath, pathText } from '../../model/objects/identity.ts'
+import { type AvailabilityByVersion, availabilityIn, isAvailableIn } from '../../model/versions/availability.ts'
+import { SIMULATED_MINOR } from '../../model/versions/kubernetes-version.ts'
 
 export type VersionDifference = { readonly path: FieldPath } & (
   | {

@@ -6,9 +6,9 @@
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../library/check.ts'
 import { enumOf, fieldsOf } from '../../knowledge/kubernetes-versions.ts'
-import { availabilityIn } from '../../model/availability.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
-import { parseKubernetesVersion } from '../../model/kubernetes-version.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
+import { availabilityIn } from '../../model/versions/availability.ts'
+import { parseKubernetesVersion } from '../../model/versions/kubernetes-version.ts'
 import { withKubernetesVersion } from './with-target.ts'
 import '../../../parts/index.ts'
 import recording from './testdata/real-servers.json' with { type: 'json' }

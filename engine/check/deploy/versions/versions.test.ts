@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { check } from '../../../library/check.ts'
-import { parseKubernetesVersion } from '../../model/kubernetes-version.ts'
+import { parseKubernetesVersion } from '../../model/versions/kubernetes-version.ts'
 
 const run = (files, options = {}) => check({ files }, { static: true, lints: { all: false }, ...options })
 const one = (text, kubernetesVersion?, options = {}) => run({ 'app.yaml': text }, { kubernetesVersion, ...options })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { applyManifests } from '../apply/apply.ts'
 import { apiObject, barePod, core, emptyCluster, manifestOf, setupFor } from '../fixtures.ts'
 import { withKubernetesVersion } from './with-target.ts'

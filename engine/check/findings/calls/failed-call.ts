@@ -3,7 +3,7 @@
  * `not-ready` and `connection-closed` report it. Objects are given by their titles, such as `Service shop/db`.
  */
 import type { PodPort } from '../../../diagnosis/model/causes/requests.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import type { BlockingPolicies } from './blocking-policies.ts'
 
 export interface CallAddress {

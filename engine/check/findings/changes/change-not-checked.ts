@@ -1,5 +1,5 @@
 /** The rule `change-not-checked`. */
-import { type Finding, placeText } from '../../model/finding.ts'
+import { type Finding, placeText } from '../../model/findings/finding.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 /** The finding that says why a revision lacks objects. */

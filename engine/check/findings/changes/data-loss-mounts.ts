@@ -1,7 +1,7 @@
 /** The causes of `data-loss` in which a workload no longer mounts the storage that holds its data, and their text. */
 
-import type { ToolName } from '../../model/delivery.ts'
-import type { Severity } from '../../model/finding.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
+import type { Severity } from '../../model/findings/finding.ts'
 import type { FindingText } from '../rule.ts'
 import { claimsText, type DataFate, dataFateText, isDataLost, protectionAdvice } from './data-loss-wording.ts'
 

@@ -1,7 +1,7 @@
 /** The causes of `data-loss` in which a deletion cascades from a namespace, a CRD or a custom resource, and their text. */
 
-import type { ToolName } from '../../model/delivery.ts'
-import type { Severity } from '../../model/finding.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
+import type { Severity } from '../../model/findings/finding.ts'
 import type { FindingText } from '../rule.ts'
 import { joinNames } from '../wording.ts'
 import { claimsText, type DeployingTool, protectionAdvice, recreationFix } from './data-loss-wording.ts'

@@ -1,6 +1,6 @@
 /** Phrases that the messages of the rule `data-loss` share. */
 
-import type { ToolName } from '../../model/delivery.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
 import { joinNames, quote } from '../wording.ts'
 
 /** The deployment tool that performs a change. */

@@ -1,6 +1,6 @@
 /** The rule `stale-config`. */
 
-import type { ToolName } from '../../model/delivery.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { dataKeysText } from './keys-text.ts'
 

@@ -3,8 +3,8 @@
 import type { AddressCause } from '../../../diagnosis/outages/addresses.ts'
 import type { RolloutCause } from '../../../diagnosis/outages/causes.ts'
 import { maxUnavailableText } from '../../../diagnosis/outages/text/redundancy.ts'
-import type { OptionalDoubt } from '../../model/doubt.ts'
-import type { Severity } from '../../model/finding.ts'
+import type { OptionalDoubt } from '../../model/findings/doubt.ts'
+import type { Severity } from '../../model/findings/finding.ts'
 import { unseen, withEvidence } from '../doubts.ts'
 
 /** A refused connection is not among them, because a Pod without probes may still be starting. */

@@ -14,7 +14,7 @@
  */
 
 import { type Millis, seconds } from '../../../std/time.ts'
-import { durationText } from '../../model/simulated-time.ts'
+import { durationText } from '../../model/runs/simulated-time.ts'
 import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { describeOutageReason, type OutageReason } from './upgrade-outage-reasons.ts'

@@ -1,7 +1,7 @@
 /** The cause and the wording of `upgrade-rejected` for a change of an immutable field. */
 import type { JsonValue } from '../../../std/json-value.ts'
-import type { ToolName } from '../../model/delivery.ts'
-import { type FieldPath, pathText } from '../../model/identity.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
+import { type FieldPath, pathText } from '../../model/objects/identity.ts'
 import type { FindingText } from '../rule.ts'
 
 export interface FieldDifference {

@@ -1,7 +1,7 @@
 /** The rule `upgrade-rejected`. */
 
-import type { BlockedPruning, ReleaseOwner, ToolName } from '../../model/delivery.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { BlockedPruning, ReleaseOwner, ToolName } from '../../model/applications/delivery.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { describeStalledStep, type StalledStep } from '../cluster/stalled-step.ts'
 import { unseen, WHAT_EXISTS, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'

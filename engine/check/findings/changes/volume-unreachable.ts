@@ -4,7 +4,7 @@
  * It is an error if the Pods cannot run anywhere that the volume could be. It is a warning if they can reach only some
  * of those places, or if the StorageClass is not in the input.
  */
-import type { Doubt } from '../../model/doubt.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
 import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 

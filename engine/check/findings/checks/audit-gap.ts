@@ -1,7 +1,7 @@
 /** Why the objects of a real cluster do not decide an expectation of `--audit`, and the wording for it. */
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
 import type { Lookup } from '../../../etcd/coverage.ts'
-import type { ReadFailure } from '../../model/cluster-snapshot.ts'
+import type { ReadFailure } from '../../model/applications/cluster-snapshot.ts'
 import { joinNames } from '../wording.ts'
 
 export type AuditGap =

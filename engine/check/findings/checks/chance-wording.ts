@@ -1,6 +1,6 @@
 /** The wording for an expectation that allows no failed request, and that held although a real request may fail by chance. */
-import { onlyIfText } from '../../model/check-result.ts'
-import type { TrafficResult } from '../../model/run-metrics.ts'
+import { onlyIfText } from '../../model/results/check-result.ts'
+import type { TrafficResult } from '../../model/runs/run-metrics.ts'
 import type { FindingText } from '../rule.ts'
 import { expectationTitle } from './check-wording.ts'
 

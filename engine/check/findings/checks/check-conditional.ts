@@ -1,8 +1,8 @@
 /** The rule `check-conditional`: an expectation held with the plain stand-in, but an ordinary program, bad luck or a mistake that is not simulated may break it. */
 
 import { capitalize } from '../../../std/sentences.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { ProgramCondition, ProgramFact } from '../../model/ordinary-program.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { ProgramCondition, ProgramFact } from '../../model/runs/ordinary-program.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type ChanceDependentVerdict, describeChance } from './chance-wording.ts'
 import { briefLines, type CheckBrokenCause, rootCauseOfRun } from './check-broken.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { manifest, runBriefly, workload } from '../../checks/exhaustive-fixtures.ts'
-import { findingText } from '../../model/finding.ts'
+import { findingText } from '../../model/findings/finding.ts'
 
 const WEB = workload('web', { replicas: 1 })
 const always = (condition: unknown) => ({ expect: [{ always: condition }] })

@@ -5,7 +5,7 @@ import { type CheckProblemText, checkProblemText } from '../../../conditions/pro
 import type { Limit } from '../../../std/budget.ts'
 import { suggestionFix } from '../../../std/did-you-mean.ts'
 import { counted } from '../../../std/plural.ts'
-import type { Question } from '../../model/doubt.ts'
+import type { Question } from '../../model/findings/doubt.ts'
 import type { UnusedRule } from '../config/invalid-traffic.ts'
 import { UNMATCHED_IMAGE_RULE_FIX, unmatchedImageRuleText } from '../config/unmatched-image-rule.ts'
 import type { FindingText, Rule } from '../rule.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { runBriefly, workload } from '../../checks/exhaustive-fixtures.ts'
-import { findingText } from '../../model/finding.ts'
+import { findingText } from '../../model/findings/finding.ts'
 
 const DB = workload('db', { kind: 'StatefulSet', replicas: 1 })
 const step = (fields: object, spec = {}) => ({ ...spec, steps: [{ after: '1s', ...fields }] })

@@ -11,7 +11,7 @@ import {
 import { counted } from '../../../std/plural.ts'
 import { capitalize, joinWords } from '../../../std/sentences.ts'
 import type { TrafficCause, TrafficPolicyField, TrafficReason } from '../../../traffic/graph.ts'
-import { durationText } from '../../model/simulated-time.ts'
+import { durationText } from '../../model/runs/simulated-time.ts'
 import { autoscalerLimitText, creationRejectedText, terminationPhrase } from './missing-pods.ts'
 import { amountText, latencyText, requestCountText } from './traffic-results.ts'
 

@@ -9,8 +9,8 @@ import { sum, unique } from '../../../std/lists.ts'
 import { counted } from '../../../std/plural.ts'
 import { joinWords } from '../../../std/sentences.ts'
 import type { Millis } from '../../../std/time.ts'
-import type { CheckResult } from '../../model/check-result.ts'
-import type { CaseCount, CheckCoverage, KindCoverage, Omission, Shortfall } from '../../model/fault-coverage.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
+import type { CaseCount, CheckCoverage, KindCoverage, Omission, Shortfall } from '../../model/runs/fault-coverage.ts'
 import { withThousandsSeparators } from './traffic-results.ts'
 
 type CoveredCheck = Pick<CheckResult, 'faultCoverage' | 'expectations' | 'runs'>

@@ -5,7 +5,7 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'
 import { joinWords } from '../../../std/sentences.ts'
-import { onlyIfText } from '../../model/check-result.ts'
+import { onlyIfText } from '../../model/results/check-result.ts'
 import {
   failsToHold,
   holds,
@@ -14,7 +14,7 @@ import {
   type ProgramTrial,
   type Variation,
   type VariedSubject,
-} from '../../model/limit.ts'
+} from '../../model/results/limit.ts'
 import { exactTimeText } from './fault-coverage-text.ts'
 
 /** A value as it is written in a Check: `4`, `20s`, `620/s`. Ten digits drop the floating-point noise of a rate. */

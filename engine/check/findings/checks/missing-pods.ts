@@ -2,7 +2,7 @@
 import type { AutoscalerLimit, CreationRejected, PodTermination } from '../../../diagnosis/outages/traffic/stages.ts'
 import { counted } from '../../../std/plural.ts'
 import { joinWords } from '../../../std/sentences.ts'
-import { durationText } from '../../model/simulated-time.ts'
+import { durationText } from '../../model/runs/simulated-time.ts'
 
 /** How a Pod was terminated, by the `reason` of a `PodTermination`. */
 const TERMINATION_PHRASES = new Map([

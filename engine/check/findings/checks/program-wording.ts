@@ -8,7 +8,7 @@ import type { JsonObject } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { joinWords } from '../../../std/sentences.ts'
 import { TRAFFIC_DEFAULTS } from '../../../traffic/settings.ts'
-import { onlyIfText } from '../../model/check-result.ts'
+import { onlyIfText } from '../../model/results/check-result.ts'
 import {
   type FactLimit,
   ORDINARY_PROGRAM,
@@ -16,7 +16,7 @@ import {
   type ProgramFact,
   pathsWithCalls,
   type Shutdown,
-} from '../../model/ordinary-program.ts'
+} from '../../model/runs/ordinary-program.ts'
 import { type ChanceDependentVerdict, chanceClause } from './chance-wording.ts'
 
 /** `web takes 5s to start` */

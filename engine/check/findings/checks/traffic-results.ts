@@ -1,9 +1,9 @@
 /** The sentences that say what happened to the requests of a Check's traffic. */
 
 import type { Millis } from '../../../std/time.ts'
-import type { CheckResult } from '../../model/check-result.ts'
-import type { TrafficFailures, TrafficResult } from '../../model/run-metrics.ts'
-import { durationText, TICK } from '../../model/simulated-time.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
+import type { TrafficFailures, TrafficResult } from '../../model/runs/run-metrics.ts'
+import { durationText, TICK } from '../../model/runs/simulated-time.ts'
 
 /** `12,345` */
 export const withThousandsSeparators = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',')

@@ -1,5 +1,5 @@
 /** The wording for an expectation that held with the plain stand-in, and that a run with an ordinary program could not decide. */
-import { onlyIfText } from '../../model/check-result.ts'
+import { onlyIfText } from '../../model/results/check-result.ts'
 import type { FindingText } from '../rule.ts'
 import { expectationTitle } from './check-wording.ts'
 import { describeStepCause, type StepCause } from './step-cause.ts'

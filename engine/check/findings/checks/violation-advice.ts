@@ -3,8 +3,8 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { capitalize } from '../../../std/sentences.ts'
-import { onlyIfText } from '../../model/check-result.ts'
-import type { ProgramCondition } from '../../model/ordinary-program.ts'
+import { onlyIfText } from '../../model/results/check-result.ts'
+import type { ProgramCondition } from '../../model/runs/ordinary-program.ts'
 import { type ChanceDependentVerdict, chanceClause } from './chance-wording.ts'
 import { conditionClause, type FailingPrograms } from './program-wording.ts'
 

@@ -1,6 +1,6 @@
 /** The wording for an expectation that held, although kubefold has warned of a mistake that its runs could not show. */
 import { counted } from '../../../std/plural.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import type { FindingText } from '../rule.ts'
 
 export interface WarningDependentVerdict {

@@ -1,5 +1,5 @@
 /** The evidence from outside the input that something is missing, and the lines in which a finding cites it. */
-import type { LinkChange } from '../../model/link-change.ts'
+import type { LinkChange } from '../../model/objects/link-change.ts'
 import type { FindingText } from '../rule.ts'
 
 export interface AbsenceProof {

@@ -1,6 +1,6 @@
 /** The rule `assumption`: with `--no-assumptions`, each assumption that the checker made is an error. */
 
-import type { Assumption } from '../../model/assumption.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import { addToAssumed } from '../assume-fix.ts'
 import type { Rule } from '../rule.ts'
 

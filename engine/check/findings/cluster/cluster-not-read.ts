@@ -1,7 +1,7 @@
 /** The rule `cluster-not-read`: a fact of the real cluster is missing from its snapshot, or cannot be used. */
-import type { ReadFailure } from '../../model/cluster-snapshot.ts'
-import type { Gap } from '../../model/finding.ts'
-import { VERSION_RANGE } from '../../model/kubernetes-version.ts'
+import type { ReadFailure } from '../../model/applications/cluster-snapshot.ts'
+import type { Gap } from '../../model/findings/finding.ts'
+import { VERSION_RANGE } from '../../model/versions/kubernetes-version.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 /** The object of the finding is what is not known, such as `Secret shop/db` or `the Pod list`. */

@@ -5,9 +5,9 @@ import { type Chain, type Link, rootOf } from '../../../diagnosis/model/chain.ts
 import { titleOfReference } from '../../../diagnosis/outages/titles.ts'
 import { diagnosisPart } from '../../../diagnosis/part.ts'
 import { changeEn, recreateEn, stuckJobEn } from '../../../diagnosis/text/places.ts'
-import type { NamedCause } from '../../model/finding.ts'
-import { namedCause } from '../../model/named-cause.ts'
-import { MASK } from '../../model/secrets.ts'
+import type { NamedCause } from '../../model/findings/finding.ts'
+import { namedCause } from '../../model/findings/named-cause.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 import type { FindingText } from '../rule.ts'
 
 export interface DiagnosedCause {

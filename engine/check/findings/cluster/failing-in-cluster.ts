@@ -1,5 +1,5 @@
 /** The rule `failing-in-cluster`: the live version of an object of the manifests does not work. */
-import type { LiveFailure } from '../../model/cluster-snapshot.ts'
+import type { LiveFailure } from '../../model/applications/cluster-snapshot.ts'
 import type { Rule } from '../rule.ts'
 
 export interface FailingInClusterCause extends Omit<LiveFailure, 'object'> {

@@ -6,7 +6,7 @@
  * exist from an earlier revision.
  */
 
-import type { ToolName } from '../../model/delivery.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { describeStalledStep, type StalledStep } from './stalled-step.ts'
 

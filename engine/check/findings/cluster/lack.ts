@@ -1,6 +1,6 @@
 /** Recognises the findings about a lack: a missing object or key, for which the simulation makes one up and goes on. */
 
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { type MissingKeyCause, missingKeyRule } from './missing-key.ts'
 import { type MissingObjectCause, missingObjectRule } from './missing-object.ts'
 import { noEndpointsRule } from './no-endpoints.ts'

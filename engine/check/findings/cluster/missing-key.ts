@@ -1,6 +1,6 @@
 /** The rule `missing-key`: a ConfigMap or a Secret lacks a key that a Pod or a HelmRelease reads. */
 
-import { type Place, placeText } from '../../model/finding.ts'
+import { type Place, placeText } from '../../model/findings/finding.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 interface MissingKey {

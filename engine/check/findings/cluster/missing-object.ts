@@ -2,8 +2,8 @@
 
 import type { Cause } from '../../../diagnosis/model/cause.ts'
 import type { NearMiss } from '../../../links/names/intended-object.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { LinkChange } from '../../model/link-change.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { LinkChange } from '../../model/objects/link-change.ts'
 import { ifCreatedElsewhere } from '../assume-fix.ts'
 import { mayExist, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'

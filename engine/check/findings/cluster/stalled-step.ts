@@ -1,8 +1,8 @@
 /** A hook or a sync wave at which an installation or an upgrade stops. `hook-failed` and `upgrade-rejected` both report it. */
 import { formatDuration } from '../../../std/duration.ts'
 import type { Millis } from '../../../std/time.ts'
-import type { ToolName } from '../../model/delivery.ts'
-import { type Place, placeText } from '../../model/finding.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
+import { type Place, placeText } from '../../model/findings/finding.ts'
 import type { FindingText } from '../rule.ts'
 import { describeRootCause, type RootCauseWithEvidence } from './root-cause.ts'
 

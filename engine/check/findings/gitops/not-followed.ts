@@ -1,5 +1,5 @@
 /** The rule `not-followed`. */
-import type { Gap } from '../../model/finding.ts'
+import type { Gap } from '../../model/findings/finding.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export type UnknownFluxContent =

@@ -1,7 +1,7 @@
 /** The rule `project-violation`. */
 
-import { type Place, placeText } from '../../model/finding.ts'
-import { sourceText } from '../../model/remote-source.ts'
+import { sourceText } from '../../model/files/remote-source.ts'
+import { type Place, placeText } from '../../model/findings/finding.ts'
 import { unseen, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 

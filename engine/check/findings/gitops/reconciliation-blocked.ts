@@ -1,5 +1,5 @@
 /** The rule `reconciliation-blocked`. The objects in its causes are given by their titles. */
-import type { Doubt } from '../../model/doubt.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
 import { addToAssumed, ifCreatedElsewhere } from '../assume-fix.ts'
 import { mayExist, unseen, WHAT_EXISTS } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'

@@ -1,5 +1,5 @@
 /** The rule `shared-object`. */
-import { type Place, placeText } from '../../model/finding.ts'
+import { type Place, placeText } from '../../model/findings/finding.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export interface SharedObjectCause {

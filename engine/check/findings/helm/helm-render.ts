@@ -1,11 +1,11 @@
 /** The rule `helm-render`. */
 
 import { KUBERNETES_SERIES } from '../../../std/kubernetes-version.ts'
-import type { Finding, Gap } from '../../model/finding.ts'
-import { withImpact } from '../../model/grade.ts'
-import { type HelmError, rejectsValues } from '../../model/helm-error.ts'
-import type { RemoteSource } from '../../model/remote-source.ts'
-import type { ChartInput } from '../../model/secrets.ts'
+import type { RemoteSource } from '../../model/files/remote-source.ts'
+import type { Finding, Gap } from '../../model/findings/finding.ts'
+import { withImpact } from '../../model/findings/grade.ts'
+import { type HelmError, rejectsValues } from '../../model/findings/helm-error.ts'
+import type { ChartInput } from '../../model/objects/secrets.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { notFetchedPartText } from '../sources/not-fetched-part.ts'
 

@@ -1,8 +1,8 @@
 /** The rule `not-upgradable`. */
 
-import type { Finding } from '../../model/finding.ts'
-import { withImpact } from '../../model/grade.ts'
-import type { FieldPath } from '../../model/identity.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { withImpact } from '../../model/findings/grade.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 /** An immutable field differs in the next version of the chart. */

@@ -1,6 +1,6 @@
 /** The rule `scientific-notation`. Its text never has the number, which may be a secret. */
 
-import { type FieldPath, pathText } from '../../model/identity.ts'
+import { type FieldPath, pathText } from '../../model/objects/identity.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { joinNames } from '../wording.ts'
 

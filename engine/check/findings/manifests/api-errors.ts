@@ -2,8 +2,8 @@
  * Reads the API server's error from a finding, whichever rule reports it. A finding whose cause is masked, to hide the value of a Secret,
  * no longer has it.
  */
-import type { ApiError } from '../../model/api-error.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { ApiError } from '../../model/findings/api-error.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { causeUnder } from '../rule.ts'
 import { apiWarningRule } from './api-warning.ts'
 import { invalidManifestRule } from './invalid-manifest.ts'

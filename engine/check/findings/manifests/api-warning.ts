@@ -1,6 +1,6 @@
 /** The rule `api-warning`. */
-import type { ApiWarning } from '../../model/api-error.ts'
-import { minorText } from '../../model/kubernetes-version.ts'
+import type { ApiWarning } from '../../model/findings/api-error.ts'
+import { minorText } from '../../model/versions/kubernetes-version.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 export type ApiWarningCause =

@@ -2,10 +2,10 @@
 
 import type { FieldType } from '../../../api/schema.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { ApiError } from '../../model/api-error.ts'
-import type { Finding } from '../../model/finding.ts'
-import { withImpact } from '../../model/grade.ts'
-import type { HeldAddress } from '../../model/live-cluster.ts'
+import type { HeldAddress } from '../../model/applications/live-cluster.ts'
+import type { ApiError } from '../../model/findings/api-error.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { withImpact } from '../../model/findings/grade.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type FieldSuggestion, fieldSuggestionText, optionalFix, validatedAgainst } from './schema-wording.ts'
 

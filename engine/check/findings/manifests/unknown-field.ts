@@ -1,6 +1,6 @@
 /** The rule `unknown-field`. */
 
-import type { ApiError } from '../../model/api-error.ts'
+import type { ApiError } from '../../model/findings/api-error.ts'
 import { unseen, WHICH_CRDS, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type FieldSuggestion, fieldSuggestionText, NEWER_OPERATOR_FIX, optionalFix } from './schema-wording.ts'

@@ -1,13 +1,13 @@
 /** The rule `unknown-kind`. */
 
+import { OWN_API_VERSION, OWN_KINDS, type TypeDiagnosis } from '../../model/objects/own-documents.ts'
 import {
   compareMinorVersions,
   type InstalledTool,
   KNOWN_GITOPS_TOOLS,
   type UnservedApi,
-} from '../../model/gitops-version.ts'
-import { minorText } from '../../model/kubernetes-version.ts'
-import { OWN_API_VERSION, OWN_KINDS, type TypeDiagnosis } from '../../model/own-documents.ts'
+} from '../../model/versions/gitops-version.ts'
+import { minorText } from '../../model/versions/kubernetes-version.ts'
 import { unseen, WHICH_CRDS, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { optionalFix } from './schema-wording.ts'

@@ -1,5 +1,5 @@
 /** The rule `unknown-value`. */
-import type { ApiError } from '../../model/api-error.ts'
+import type { ApiError } from '../../model/findings/api-error.ts'
 import type { Rule } from '../rule.ts'
 import { NEWER_OPERATOR_FIX, validatedAgainst } from './schema-wording.ts'
 

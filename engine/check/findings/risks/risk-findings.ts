@@ -1,8 +1,8 @@
 /** Makes the findings by which risks are accepted. Reports word a risk themselves, with its measurements. */
-import type { Finding, FindingLocation } from '../../model/finding.ts'
-import { harmIdOf } from '../../model/harm-id.ts'
-import type { Harm } from '../../model/risk-report.ts'
-import { NOT_TESTED_RULE, riskRuleName } from '../../model/risk-rule.ts'
+import type { Finding, FindingLocation } from '../../model/findings/finding.ts'
+import { NOT_TESTED_RULE, riskRuleName } from '../../model/findings/risk-rule.ts'
+import { harmIdOf } from '../../model/risks/harm-id.ts'
+import type { Harm } from '../../model/risks/risk-report.ts'
 import { lintsPredictingRisk } from './risk-rules.ts'
 
 type Location = FindingLocation & { readonly object: string }

@@ -1,6 +1,6 @@
 /** The rules of `kubefold risks`: one for each kind of cause. Users keep their names in ignores and baselines, so never rename one. */
 import { getOwn } from '../../../std/own.ts'
-import { riskRuleName } from '../../model/risk-rule.ts'
+import { riskRuleName } from '../../model/findings/risk-rule.ts'
 import type { RuleDocumentation } from '../rule.ts'
 
 interface RiskKind extends Pick<RuleDocumentation, 'description' | 'why' | 'fix'> {

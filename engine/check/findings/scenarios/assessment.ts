@@ -8,7 +8,7 @@
 import type { DisruptionCause, EarlyShutdown, SchedulingObstacle } from '../../../diagnosis/outages/causes.ts'
 import { IN_ONE_DOMAIN } from '../../../diagnosis/outages/text/redundancy.ts'
 import { counted } from '../../../std/plural.ts'
-import type { OptionalDoubt } from '../../model/doubt.ts'
+import type { OptionalDoubt } from '../../model/findings/doubt.ts'
 import { unseen, WHICH_NODES, withEvidence } from '../doubts.ts'
 
 interface Assessment {

@@ -2,8 +2,8 @@
 import { coincidesWithRollout, FAULT_KINDS } from '../../../search/faults/catalogue.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { joinWords } from '../../../std/sentences.ts'
-import type { ScenarioCoverage } from '../../model/fault-coverage.ts'
-import type { ScenarioResult } from '../../model/scenario-result.ts'
+import type { ScenarioCoverage } from '../../model/runs/fault-coverage.ts'
+import type { ScenarioResult } from '../../model/runs/scenario-result.ts'
 
 const NOUNS: Readonly<Record<ScenarioCoverage['targetType'], readonly [one: string, several: string]>> = {
   node: ['node', 'nodes'],

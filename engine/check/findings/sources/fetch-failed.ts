@@ -1,5 +1,5 @@
 /** The rule `fetch-failed`. */
-import { type RemoteSource, sourceText } from '../../model/remote-source.ts'
+import { type RemoteSource, sourceText } from '../../model/files/remote-source.ts'
 import type { Rule } from '../rule.ts'
 
 export interface FetchFailedCause {

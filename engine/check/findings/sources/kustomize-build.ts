@@ -1,6 +1,6 @@
 /** The rule `kustomize-build`. */
 
-import type { RemoteSource } from '../../model/remote-source.ts'
+import type { RemoteSource } from '../../model/files/remote-source.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { notFetchedPartText } from './not-fetched-part.ts'
 

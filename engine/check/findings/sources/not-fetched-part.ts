@@ -1,5 +1,5 @@
 /** The text for a part of a chart or a kustomization that has not been fetched, which `helm-render` and `kustomize-build` share. */
-import type { RemoteSource } from '../../model/remote-source.ts'
+import type { RemoteSource } from '../../model/files/remote-source.ts'
 import type { FindingText } from '../rule.ts'
 import { notFetchedRule } from './not-fetched.ts'
 

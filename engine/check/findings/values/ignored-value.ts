@@ -1,6 +1,6 @@
 /** The rule `ignored-value`. */
 
-import type { ValuePath } from '../../model/values-candidate.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 /** `path` is that of the ignored value. Templates are named from the chart's folder: `templates/service.yaml`. */

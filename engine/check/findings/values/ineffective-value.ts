@@ -1,7 +1,7 @@
 /** The rule `ineffective-value`: a template reads a value that the user gives, but keeps it out of the manifests. */
 
-import type { Finding } from '../../model/finding.ts'
-import type { ValuePath } from '../../model/values-candidate.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 import { unseen } from '../doubts.ts'
 import { causeUnder, type FindingText, type Rule } from '../rule.ts'
 import { type GivenValue, givenValueName } from './value-wording.ts'

@@ -1,6 +1,6 @@
 /** The rule `namespace-override`. */
 
-import { type FieldPath, pathText } from '../../model/identity.ts'
+import { type FieldPath, pathText } from '../../model/objects/identity.ts'
 import type { FindingText, Rule } from '../rule.ts'
 
 /** The value at `key` moves the objects of a chart from the namespace of the release to another one. */

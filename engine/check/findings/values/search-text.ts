@@ -1,6 +1,6 @@
 /** The details and the fix that `--search-values` adds to the findings of other rules. */
 import { distinctBy } from '../../../std/lists.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 
 export const LONG_NAME_FIX =
   'Shorten the name in the template, such as with trunc, or refuse long release names with fail.'

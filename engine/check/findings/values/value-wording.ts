@@ -1,5 +1,5 @@
 /** Phrases that the rules `unread-value` and `misspelt-value` share. */
-import { type FieldPath, pathText } from '../../model/identity.ts'
+import { type FieldPath, pathText } from '../../model/objects/identity.ts'
 import { quote } from '../wording.ts'
 
 /** A value that the user gives to a chart. */

@@ -1,6 +1,6 @@
 /** The rule `deprecated-api`: the Kubernetes version of the user's cluster (the target version) has deprecated an API or a field. */
-import type { AvailabilityByVersion } from '../../model/availability.ts'
-import { minorText } from '../../model/kubernetes-version.ts'
+import type { AvailabilityByVersion } from '../../model/versions/availability.ts'
+import { minorText } from '../../model/versions/kubernetes-version.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { rangeText } from './version-wording.ts'
 

@@ -1,6 +1,6 @@
 /** The rule `not-in-version`: the Kubernetes version of the user's cluster (the target version) lacks an API, a field or a value. */
-import { availabilityIn, isAvailableIn, type KindAvailability, minorsWith } from '../../model/availability.ts'
-import { minorText } from '../../model/kubernetes-version.ts'
+import { availabilityIn, isAvailableIn, type KindAvailability, minorsWith } from '../../model/versions/availability.ts'
+import { minorText } from '../../model/versions/kubernetes-version.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { rangeText, type UnavailableField, unavailableFieldText } from './version-wording.ts'
 

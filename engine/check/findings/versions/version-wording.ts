@@ -1,6 +1,6 @@
 /** Phrases about the versions of Kubernetes that have an API, a field or a value. */
-import { type AvailabilityByVersion, availabilityIn, minorsWith } from '../../model/availability.ts'
-import { minorText, NEWEST_MINOR, OLDEST_MINOR, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
+import { type AvailabilityByVersion, availabilityIn, minorsWith } from '../../model/versions/availability.ts'
+import { minorText, NEWEST_MINOR, OLDEST_MINOR, SIMULATED_MINOR } from '../../model/versions/kubernetes-version.ts'
 import type { FindingText } from '../rule.ts'
 
 /** The last unbroken range of versions that have one of the states, as in `from v1.33 on`. Undefined if there is none. */

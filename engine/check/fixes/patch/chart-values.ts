@@ -3,10 +3,10 @@
  * and a candidate is a list of settings that may make a change.
  */
 import { type JsonObject, jsonAtPath, jsonEquals, jsonMapAt, withJsonAtPath } from '../../../std/json-value.ts'
-import type { RenderedRelease } from '../../model/helm-revision.ts'
-import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/remedy.ts'
-import type { ValueOverride } from '../../model/values-candidate.ts'
-import type { ChartRenderer } from '../../model/values-renderer.ts'
+import type { RenderedRelease } from '../../model/applications/helm-revision.ts'
+import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/applications/remedy.ts'
+import type { ChartRenderer } from '../../model/applications/values-renderer.ts'
+import type { ValueOverride } from '../../model/findings/values-candidate.ts'
 import { editsBetween, valueAt, withEdit } from './field-edits.ts'
 import {
   type ChartValues,

@@ -1,6 +1,6 @@
 /** The exact text of an edit in each style of YAML, and the edits that are refused. */
 import { expect, test } from 'vitest'
-import { fieldPath } from '../../model/manifest.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 import { editDocument, parseText } from './edit-document.ts'
 
 function edited(text, path, value) {

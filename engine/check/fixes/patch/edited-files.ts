@@ -1,6 +1,7 @@
 /** Combines the changes of files that fixes make. */
-import type { FileTree } from '../../model/file-tree.ts'
-import type { FileChange, Patch } from '../../model/remedy.ts'
+
+import type { FileChange, Patch } from '../../model/applications/remedy.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
 import { mergeFileChanges } from './merge.ts'
 
 /** Undefined unless editing files is all that the patches need. A part of a fix has not been verified. */

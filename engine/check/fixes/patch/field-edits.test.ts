@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fieldPath } from '../../model/manifest.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 import { editsBetween, fieldName, pathIn, withEdit } from './field-edits.ts'
 
 test.each([

@@ -2,8 +2,8 @@
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { follow, pathStepsOf } from '../../load/files/positions.ts'
-import { pathText } from '../../model/identity.ts'
-import type { FieldChange } from '../../model/remedy.ts'
+import type { FieldChange } from '../../model/applications/remedy.ts'
+import { pathText } from '../../model/objects/identity.ts'
 
 /** The index after the last item of a list appends an item. */
 export type FieldEdit = Pick<FieldChange, 'path' | 'value'>

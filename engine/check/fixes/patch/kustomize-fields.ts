@@ -4,8 +4,8 @@
  * patch in which the edit can be made.
  */
 import { type JsonObject, type JsonValue, jsonAtPath, jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { baseName } from '../../model/paths.ts'
+import { baseName } from '../../model/files/paths.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type Draft, textToEdit, withText } from './draft.ts'
 import { layoutAround } from './edit-file.ts'
 import { type FieldEdit, valueAt, withEdit } from './field-edits.ts'

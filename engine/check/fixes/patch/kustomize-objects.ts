@@ -4,8 +4,8 @@
  */
 import { type JsonObject, jsonAtPath, jsonListAt, jsonMapAt } from '../../../std/json-value.ts'
 import { RESOURCE_FIELDS } from '../../load/files/kustomize-references.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { baseName } from '../../model/paths.ts'
+import { baseName } from '../../model/files/paths.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type Draft, withText } from './draft.ts'
 import { insertObject, objectsIn } from './edit-file.ts'
 import { editsBetween, valueAt } from './field-edits.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { deployment } from '../../load/discovery/fixtures.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { REMOTE_ROOT } from '../../model/remote-source.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { REMOTE_ROOT } from '../../model/files/remote-source.ts'
 import {
   BUDGET,
   PRE_STOP,

@@ -4,7 +4,7 @@
  * is deployed, as the unedited kustomization builds it (`original`), and as it is built after the earlier steps.
  */
 import { lazyManifest } from '../../load/files/positions.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { Draft } from './draft.ts'
 import { type Build, buildOf, builtManifestOf } from './kustomize-build.ts'
 import { setInKustomization } from './kustomize-fields.ts'

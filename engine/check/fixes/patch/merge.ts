@@ -1,7 +1,7 @@
 /** Combines the changes that several fixes make to the same files. They are compared field by field, so an equal change is made once. */
 import { isList, type JsonObject, jsonEquals } from '../../../std/json-value.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { FileChange } from '../../model/remedy.ts'
+import type { FileChange } from '../../model/applications/remedy.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
 import { type FileText, insertObject, objectsIn, rewriteObject } from './edit-file.ts'
 import { editsBetween, type FieldEdit, fieldName, valueAt, withEdit } from './field-edits.ts'
 import { isNotEditable, notEditable, unlessNotEditable } from './not-editable.ts'

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { configMap, deployment } from '../../load/discovery/fixtures.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { BUDGET, PROBE, patchOf, REPLICAS, set, textsOf } from './fixtures.ts'
 import { patchFor } from './patch-for.ts'
 

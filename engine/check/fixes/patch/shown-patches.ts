@@ -1,9 +1,9 @@
 /** Turns a patch into the masked lines that reports show. */
 import { formatYaml } from '../../../std/yaml/format.ts'
 import { maskCredentials } from '../../load/secrets/credentials.ts'
-import type { ShownPatch } from '../../model/fix-result.ts'
-import type { FileChange, Patch } from '../../model/remedy.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { FileChange, Patch } from '../../model/applications/remedy.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
+import type { ShownPatch } from '../../model/results/fix-result.ts'
 import { diffOf } from './diff.ts'
 
 export function shownPatches(patch: Patch, secrets: Secrets): readonly ShownPatch[] {

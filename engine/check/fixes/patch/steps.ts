@@ -1,8 +1,8 @@
 /** Divides changes into steps that each touch as little as possible, and can be made one after the other. */
 import type { JsonObject } from '../../../std/json-value.ts'
 import { lazyManifest } from '../../load/files/positions.ts'
-import { objectIdOf } from '../../model/identity.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import { objectIdOf } from '../../model/objects/identity.ts'
 import { editsBetween, withEdit } from './field-edits.ts'
 
 /** The target of a step has the object as the earlier steps leave it, and the places of the unedited source. */

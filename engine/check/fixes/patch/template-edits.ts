@@ -2,9 +2,9 @@
 
 import type { JsonObject } from '../../../std/json-value.ts'
 import { formatYaml } from '../../../std/yaml.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/remedy.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/applications/remedy.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 import { maskObject } from '../../report/mask/mask-object.ts'
 import { maskSource } from '../../report/mask/mask-source.ts'
 import { fieldName, valueAt, withEdit } from './field-edits.ts'

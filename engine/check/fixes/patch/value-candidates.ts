@@ -5,8 +5,8 @@
 import { toJson } from '../../../lang/go-template/values.ts'
 import { isMap, type JsonObject, type JsonValue, jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
 import { valueUsesOf } from '../../load/template-analysis/uses.ts'
-import type { ValuePath } from '../../model/values-candidate.ts'
-import type { ChartRenderer } from '../../model/values-renderer.ts'
+import type { ChartRenderer } from '../../model/applications/values-renderer.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 import { type FieldEdit, valueAt, withEdit } from './field-edits.ts'
 import { nameIn } from './written-object.ts'
 

@@ -1,6 +1,7 @@
 /** Applies changes to manifests in memory, for a trial. */
-import type { Manifest } from '../../model/manifest.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
+
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { withEdit } from './field-edits.ts'
 
 /** A new object follows the manifest that it belongs to, and gets its file and line. */

@@ -1,6 +1,6 @@
 /** Turns an adjustment into remedies of one workload, from the mildest to the strongest. */
 import { amountOf, quantityOf } from '../../../api/quantity-units.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import { preStopSleep } from './pre-stop-sleep.ts'
 import { autoscalerOf, minReplicasOf } from './related-objects.ts'
 import { type Adjustment, appContainersOf, type Proposal, type Target, type TypedRemedy, withSlots } from './remedy.ts'

@@ -1,7 +1,7 @@
 /** Lists the sets of changes that the leads of a broken Check call for, with the likeliest first. */
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy } from '../../../std/lists.ts'
-import type { RemedyName } from '../../model/fix-result.ts'
+import type { RemedyName } from '../../model/results/fix-result.ts'
 import { adjustedRemedies } from './adjustments.ts'
 import { remediesFor } from './catalogue.ts'
 import type { Lead } from './lead.ts'

@@ -1,7 +1,7 @@
 /** Lists the remedies that may be tried on each workload. */
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { hasRollouts } from '../../model/workload.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { hasRollouts } from '../../model/objects/workload.ts'
 import { budget } from './budget.ts'
 import { gracePeriod } from './grace-period.ts'
 import { preStopSleep } from './pre-stop-sleep.ts'

@@ -1,7 +1,7 @@
 /** Says why the catalogue withholds a remedy from a workload. */
 
 import { preStopDoesWork } from '../../../kinds/core/pod/lifecycle.ts'
-import type { RemedyName } from '../../model/fix-result.ts'
+import type { RemedyName } from '../../model/results/fix-result.ts'
 import { budget } from './budget.ts'
 import { skippedRemediesFor } from './catalogue.ts'
 import { probePortsOf } from './readiness-probe.ts'

@@ -1,5 +1,5 @@
 /** Reads from the counterexample of a Check which workloads must stay up. */
-import type { Counterexample } from '../../model/check-result.ts'
+import type { Counterexample } from '../../model/results/check-result.ts'
 import type { Target } from './remedy.ts'
 
 /** A Pod of a Deployment is named after it, with the hash of its template and a random suffix. */

@@ -2,9 +2,9 @@
 import { DEFAULT_GRACE_SECONDS } from '../../../kinds/core/pod/lifecycle.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { RemedyName } from '../../model/fix-result.ts'
-import { type FieldPath, kindOf } from '../../model/identity.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import { type FieldPath, kindOf } from '../../model/objects/identity.ts'
+import type { RemedyName } from '../../model/results/fix-result.ts'
 
 const REMEDY_OF_KEY: Readonly<Record<string, RemedyName>> = {
   PodDisruptionBudget: 'budget',

@@ -1,7 +1,7 @@
 /** Builds the targets of remedies from manifests, for the tests of this folder. Nothing is simulated. */
 import type { JsonObject } from '../../../std/json-value.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { targetsIn } from './catalogue.ts'
 import type { Target } from './remedy.ts'
 

@@ -1,7 +1,7 @@
 /** More Pods can let a run pass while the configuration or the field that caused the violation is as wrong as before. */
 
-import type { ObjectChange } from '../../model/remedy.ts'
-import type { RunCause } from '../../model/run-cause.ts'
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import type { RunCause } from '../../model/runs/run-cause.ts'
 
 const isPodCount = (key: unknown): boolean => ['replicas', 'minReplicas', 'maxReplicas'].includes(String(key))
 

@@ -1,6 +1,6 @@
 /** A lead is what one cause of a broken Check points to: the remedies that are worth a trial, and the advice that no trial can test. */
 
-import type { RemedyName } from '../../model/fix-result.ts'
+import type { RemedyName } from '../../model/results/fix-result.ts'
 import type { Adjustment, TypedRemedy } from './remedy.ts'
 
 export interface Lead {

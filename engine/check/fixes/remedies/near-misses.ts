@@ -2,8 +2,8 @@
 import type { HorizontalPodAutoscaler, Service } from '../../../api/types.generated.ts'
 import { jsonTextAt } from '../../../std/json-value.ts'
 import { similarName } from '../../../std/similar-name.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { selectsLabels } from './related-objects.ts'
 import type { Target } from './remedy.ts'
 

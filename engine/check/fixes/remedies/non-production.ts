@@ -3,11 +3,11 @@
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
 import { type Stage, stageIn, stageOf } from '../../../links/names/stage.ts'
 import { lazy } from '../../../std/cache.ts'
-import type { Application } from '../../model/application.ts'
-import { titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import { parentOf } from '../../model/paths.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { parentOf } from '../../model/files/paths.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 
 /** The folders above a checked path say where the files are kept, and not where they are deployed. */
 function foldersOf(path: string, checkedPaths: readonly string[]): readonly string[] {

@@ -6,7 +6,7 @@
 
 import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import { gracePeriodOf, preStopDoesWork, preStopSleepSeconds } from '../../../kinds/core/pod/lifecycle.ts'
-import { type FieldChange, setField } from '../../model/remedy.ts'
+import { type FieldChange, setField } from '../../model/applications/remedy.ts'
 import { servesRequests } from './related-objects.ts'
 import { appContainersOf, type Proposal, type Target } from './remedy.ts'
 import { setGracePeriod } from './shutdown.ts'

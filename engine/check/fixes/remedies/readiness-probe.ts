@@ -4,7 +4,7 @@ import { isTcp } from '../../../api/port-protocol.ts'
 import type { Container, ContainerPort } from '../../../api/types.generated.ts'
 import { type JsonObject, jsonMapAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import { requestPortsOf, servesRequests } from './related-objects.ts'
 import { appContainersOf, type Proposal, type Target } from './remedy.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import { manifestsOf, workload } from './fixtures.ts'
 import { refusedUpdates } from './refused-updates.ts'
 

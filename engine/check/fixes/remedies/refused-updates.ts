@@ -4,9 +4,9 @@ import { resourceNameOf } from '../../../api/schema-table.ts'
 import { strategyFor } from '../../../kinds/index.ts'
 import { unique } from '../../../std/lists.ts'
 import { storedFormOf } from '../../deploy/calls/defaulted.ts'
-import { builtInKindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { changedManifestOf, type ObjectChange } from '../../model/remedy.ts'
+import { changedManifestOf, type ObjectChange } from '../../model/applications/remedy.ts'
+import { builtInKindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { withChanges } from '../patch/with-changes.ts'
 
 function isUpdateRefused(before: Manifest, after: Manifest): boolean {

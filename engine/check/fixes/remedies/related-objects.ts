@@ -10,8 +10,8 @@ import type {
   ServicePort,
 } from '../../../api/types.generated.ts'
 import { isForMetrics } from '../../deploy/monitor/routes.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
-import { lookupKey } from '../../model/workload.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
+import { lookupKey } from '../../model/objects/workload.ts'
 import type { Target } from './remedy.ts'
 
 export const autoscalerOf = ({ workload, index }: Target): DecodedManifest<HorizontalPodAutoscaler> | undefined =>

@@ -3,12 +3,12 @@
 import { type ContainerWithPath, containersOf } from '../../../api/pod-template.ts'
 import type { DomainType } from '../../../diagnosis/outages/causes.ts'
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
-import type { RemedyName } from '../../model/fix-result.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { Workload } from '../../model/objects/workload.ts'
+import type { RemedyName } from '../../model/results/fix-result.ts'
 
 /** What the catalogue needs to know beyond the manifests. */
 export interface RemedySettings {

@@ -1,9 +1,9 @@
 /** The remedies that run more replicas, and that leave their number to a HorizontalPodAutoscaler. */
 
 import { jsonAtPath } from '../../../std/json-value.ts'
-import { isVersionOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
+import { isVersionOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { addedRequestsText } from './added-requests.ts'
 import { autoscalerOf, minReplicasOf } from './related-objects.ts'
 import type { Proposal, Target } from './remedy.ts'

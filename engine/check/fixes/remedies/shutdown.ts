@@ -1,8 +1,8 @@
 /** The time that a workload's Pods have to shut down. */
 
 import { preStopSleepSeconds } from '../../../kinds/core/pod/lifecycle.ts'
-import { type FieldChange, setField } from '../../model/remedy.ts'
-import type { Workload } from '../../model/workload.ts'
+import { type FieldChange, setField } from '../../model/applications/remedy.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 
 export const longestSleepOf = ({ spec }: Workload): number => Math.max(0, ...spec.containers.map(preStopSleepSeconds))
 

@@ -5,8 +5,8 @@
 import { POD_TEMPLATE_HASH_LABEL } from '../../../api/well-known-names.ts'
 import { type DomainType, TOPOLOGY_KEY_OF_DOMAIN } from '../../../diagnosis/outages/causes.ts'
 import { isMap, type JsonObject, jsonEquals, jsonListAt, jsonMapAt } from '../../../std/json-value.ts'
-import { setField } from '../../model/remedy.ts'
-import type { Workload } from '../../model/workload.ts'
+import { setField } from '../../model/applications/remedy.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import type { Proposal, Target } from './remedy.ts'
 
 interface Spreading {

@@ -1,7 +1,7 @@
 /** The remedies that change how a Deployment replaces its Pods. */
 
 import { jsonAtPath } from '../../../std/json-value.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import type { Proposal, Target } from './remedy.ts'
 import { isRecreated, stateOf, whyNoMoreReplicas } from './single-instance.ts'
 

@@ -7,7 +7,7 @@ import type { IncidentCause } from '../../../diagnosis/outages/traffic/causes.ts
 import { DEFAULT_GRACE_SECONDS } from '../../../kinds/core/pod/lifecycle.ts'
 import { unique } from '../../../std/lists.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { RemedyName } from '../../model/fix-result.ts'
+import type { RemedyName } from '../../model/results/fix-result.ts'
 import type { Adjustment, Remedy, RemedyParameters, TypedRemedy } from './remedy.ts'
 
 /** What was seen of a workload, if the diagnosis names no cause. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { aFinding } from '../../model/fixtures.ts'
-import type { Risk, RiskCondition } from '../../model/risk-report.ts'
+import type { Risk, RiskCondition } from '../../model/risks/risk-report.ts'
 import { addedRisks } from './added-risks.ts'
 
 const LIKELY = { clause: 'it is slow', evidence: 'it runs a JVM' }

@@ -1,7 +1,7 @@
 /** Compares the risks of an application before and after a patch. */
 
-import { type Finding, headline } from '../../model/finding.ts'
-import type { Risk, RiskInstance, RiskReport } from '../../model/risk-report.ts'
+import { type Finding, headline } from '../../model/findings/finding.ts'
+import type { Risk, RiskInstance, RiskReport } from '../../model/risks/risk-report.ts'
 import { isClearlyWorse } from '../../risks/run/harm.ts'
 import type { Objection } from './fixed-point.ts'
 

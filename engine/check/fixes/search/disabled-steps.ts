@@ -13,8 +13,8 @@ import { cachedDeployBySeed, initialStateOf } from '../../checks/initial-state.t
 import type { LoadedInputs } from '../../checks/inputs/inputs.ts'
 import { failureKey } from '../../checks/run/failure.ts'
 import { runOnce } from '../../checks/run/run.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
-import type { RunPlan } from '../../model/run-plan.ts'
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import type { RunPlan } from '../../model/runs/run-plan.ts'
 
 /** Says why the verdict with these changes is no evidence, if it is none. */
 type StepTest = (changes: readonly ObjectChange[], changed: LoadedInputs) => string | undefined

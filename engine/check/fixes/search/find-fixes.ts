@@ -7,12 +7,12 @@ import { checksIn } from '../../checks/run-checks.ts'
 import { secretsOfInput } from '../../load/input-secrets.ts'
 import { loadRevision } from '../../load/revision.ts'
 import { ofOneCluster, withSnapshot } from '../../load/snapshot/revision.ts'
-import type { Application } from '../../model/application.ts'
-import type { CheckResult } from '../../model/check-result.ts'
-import { environmentOf } from '../../model/environment.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { environmentOf } from '../../model/applications/environment.ts'
 import { IN_ORDER } from '../../model/executor.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
 import {
   applicationOptionsOf,
   checkFlagsOf,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { deployment } from '../../../../tests/helpers/check-fixtures.ts'
 import { NO_SECRETS } from '../../load/secrets/secrets.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { fixSubjects } from './fix-subjects.ts'
 
 const BEFORE = deployment({ replicas: 1 })

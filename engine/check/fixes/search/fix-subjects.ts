@@ -4,8 +4,8 @@
  * changes, such as a second replica, with which it passes.
  */
 import { unique } from '../../../std/lists.ts'
-import type { Fix, FixSearch, Unfixed } from '../../model/fix-result.ts'
-import type { Patch } from '../../model/remedy.ts'
+import type { Patch } from '../../model/applications/remedy.ts'
+import type { Fix, FixSearch, Unfixed } from '../../model/results/fix-result.ts'
 import { maskResult } from '../../report/mask/mask-results.ts'
 import { editedFilesOf, whyNotWritable } from '../patch/edited-files.ts'
 import { shownPatches } from '../patch/shown-patches.ts'

@@ -4,12 +4,12 @@
  */
 import { unique } from '../../../std/lists.ts'
 import { describeDisruptionCause, type ScenarioCause } from '../../findings/scenarios/disruption-cause.ts'
-import type { CheckResult } from '../../model/check-result.ts'
-import type { Finding } from '../../model/finding.ts'
-import { LEVELS, type Level, levelOf } from '../../model/finding-level.ts'
-import type { ApplicationResult } from '../../model/report.ts'
-import type { ScenarioResult } from '../../model/scenario-result.ts'
-import { isScenarioRule } from '../../model/scenario-rule.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { LEVELS, type Level, levelOf } from '../../model/findings/finding-level.ts'
+import { isScenarioRule } from '../../model/findings/scenario-rule.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
+import type { ApplicationResult } from '../../model/results/report.ts'
+import type { ScenarioResult } from '../../model/runs/scenario-result.ts'
 import type { Symptom } from '../remedies/treatments.ts'
 
 export interface Problem {

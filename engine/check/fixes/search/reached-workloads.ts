@@ -3,7 +3,7 @@
  * can show that a second copy of a program corrupts its data, so the catalogue must allow the change for each of them.
  */
 import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
-import type { RemedyName } from '../../model/fix-result.ts'
+import type { RemedyName } from '../../model/results/fix-result.ts'
 import { declinedFor } from '../remedies/declined.ts'
 import { deploymentHarmOf } from '../remedies/deployment-harm.ts'
 import { budgetsOf, minReplicasOf } from '../remedies/related-objects.ts'

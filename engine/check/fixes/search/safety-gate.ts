@@ -3,8 +3,8 @@
  * problem, the catalogue must allow the change for every workload that it reaches, and deploying it must take none of them down.
  */
 import { jsonEquals } from '../../../std/json-value.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { FileChange } from '../../model/remedy.ts'
+import type { FileChange } from '../../model/applications/remedy.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
 import { withChangedFiles } from '../patch/draft.ts'
 import { inSequence } from '../patch/edited-files.ts'
 import { deploymentHarmOf } from '../remedies/deployment-harm.ts'

@@ -1,7 +1,7 @@
 /** The search itself, with a script in place of the simulation. remedies.long.test.ts runs it on simulated clusters. */
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { withChanges } from '../patch/with-changes.ts'
 import { manifestsOf, service, workload } from '../remedies/fixtures.ts'
 import { searchScenarioRemedies } from './scenario-search.ts'

@@ -2,8 +2,9 @@
  * What the two searches have in common: their seeds, their sets of remedies and their result. One search is for applications with failed
  * scenarios, and the other for broken Checks.
  */
-import type { Fix } from '../../model/fix-result.ts'
-import type { ObjectChange } from '../../model/remedy.ts'
+
+import type { ObjectChange } from '../../model/applications/remedy.ts'
+import type { Fix } from '../../model/results/fix-result.ts'
 import { type Remedy, type Target, titleOfTarget } from '../remedies/remedy.ts'
 import type { Problem } from './problems.ts'
 

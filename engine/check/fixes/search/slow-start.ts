@@ -8,8 +8,8 @@ import type { AssumedProgram, ImageRule } from '../../../images/registry/image-s
 import { formatDuration } from '../../../std/duration.ts'
 import { unique } from '../../../std/lists.ts'
 import { classifyImage, type ImageClass } from '../../load/prepare/image-class.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import { ORDINARY_PROGRAM } from '../../model/ordinary-program.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { ORDINARY_PROGRAM } from '../../model/runs/ordinary-program.ts'
 import { isServed } from '../remedies/related-objects.ts'
 import { appContainersOf, type Target, titleOfTarget } from '../remedies/remedy.ts'
 

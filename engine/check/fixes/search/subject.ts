@@ -1,9 +1,9 @@
 /** A subject is an application or a Check of one state of the files, as the search for fixes sees it. */
 import type { JsonValue } from '../../../std/json-value.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Fix } from '../../model/fix-result.ts'
-import type { ObjectChange, Patch } from '../../model/remedy.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { ObjectChange, Patch } from '../../model/applications/remedy.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
+import type { Fix } from '../../model/results/fix-result.ts'
 import type { Target } from '../remedies/remedy.ts'
 import type { Problem } from './problems.ts'
 import type { SearchOutcome } from './search-outcome.ts'

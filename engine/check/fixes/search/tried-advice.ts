@@ -1,9 +1,9 @@
 /** Replaces the suggestion of a failed scenario's finding with what the search for fixes has found out about it. */
 import { capitalize } from '../../../std/sentences.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Fix } from '../../model/fix-result.ts'
-import type { ApplicationResult } from '../../model/report.ts'
-import { isScenarioRule, scenarioOfRule } from '../../model/scenario-rule.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { isScenarioRule, scenarioOfRule } from '../../model/findings/scenario-rule.ts'
+import type { Fix } from '../../model/results/fix-result.ts'
+import type { ApplicationResult } from '../../model/results/report.ts'
 
 /** The search does not list an accepted failure as unfixed, although the workload may still fail the scenario because of it. */
 function failsByAcceptedCause(

@@ -6,7 +6,7 @@
  */
 
 import { groupBy } from '../../../std/group-by.ts'
-import { kindInTitle, namespaceInTitle } from '../../model/identity.ts'
+import { kindInTitle, namespaceInTitle } from '../../model/objects/identity.ts'
 
 /**
  * The namespace of more than half of the objects, apart from those in kube-system unless all are. An application that defines a

@@ -3,11 +3,11 @@
 import { unique } from '../../../std/lists.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
 import type { AbsenceProof } from '../../findings/cluster/absence-proof.ts'
-import type { KnownPresence, ObjectName, PipelineObject } from '../../model/cluster-listing.ts'
-import type { Environment } from '../../model/environment.ts'
-import type { LinkChange } from '../../model/link-change.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import type { KnownPresence, ObjectName, PipelineObject } from '../../model/applications/cluster-listing.ts'
+import type { Environment } from '../../model/applications/environment.ts'
+import type { LinkChange } from '../../model/objects/link-change.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 
 /** Whether `cluster.existing` lists what the cluster has. CRDs alone say nothing about its Secrets, classes and namespaces. */
 export function describesCluster({ config, existing, assumedCount = 0 }: Environment): boolean {

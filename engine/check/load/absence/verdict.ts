@@ -3,7 +3,7 @@
  * error only with evidence. Every rule and lint that says that something is missing collects that evidence, and asks here.
  */
 
-import { breaksLink, type LinkChange } from '../../model/link-change.ts'
+import { breaksLink, type LinkChange } from '../../model/objects/link-change.ts'
 
 export interface AbsenceEvidence {
   /** The input has the target, except for a typo in its name or its namespace. A second object with that spelling is unlikely. */

@@ -9,8 +9,8 @@ import {
   HELM_HOOK_DELETE_POLICY_ANNOTATION,
   HELM_HOOK_WEIGHT_ANNOTATION,
 } from '../../../api/well-known-names.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { annotationText } from '../../model/metadata.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { annotationText } from '../../model/objects/metadata.ts'
 
 const HOOK = 'argocd.argoproj.io/hook'
 

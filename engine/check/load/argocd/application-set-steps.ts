@@ -4,8 +4,9 @@
  * Upstream: github.com/argoproj/argo-cd/applicationset/controllers
  * Left out: the controller's own `--policy`, and the settings that hold back an update, which are listed as assumptions.
  */
-import type { Assumption } from '../../model/assumption.ts'
-import type { DeliveryTool, WriteMethod } from '../../model/delivery.ts'
+
+import type { DeliveryTool, WriteMethod } from '../../model/applications/delivery.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import { pruningSteps, removedFrom } from '../steps/pruning.ts'
 import { fieldPlace, type LocatedField, locatedItemsAt, textOrEmptyAt } from './field.ts'
 

@@ -11,7 +11,7 @@
  * Left out: health checks in Lua, other versions of Helm and kustomize, and the limits on OCI layers.
  */
 
-import { kindOf } from '../../model/identity.ts'
+import { kindOf } from '../../model/objects/identity.ts'
 import type { GitOpsTool } from '../gitops/tool.ts'
 import { toolVersion } from '../gitops/tool-version.ts'
 import { renderApplication } from './application.ts'

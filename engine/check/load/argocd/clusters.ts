@@ -1,6 +1,6 @@
 /** The clusters that Argo CD knows: its own, and those of the cluster Secrets in the input. */
 import { textOfBase64 } from '../../../std/base64.ts'
-import { writtenLabel } from '../../model/metadata.ts'
+import { writtenLabel } from '../../model/objects/metadata.ts'
 import { incrementalFilter } from '../gitops/incremental-scan.ts'
 import { IN_CLUSTER, type RenderScope } from '../gitops/tool.ts'
 import { type LocatedField, locatedAt, locatedManifest, textOrEmptyAt } from './field.ts'

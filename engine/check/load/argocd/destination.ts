@@ -1,8 +1,8 @@
 /** What is known about the destination of an Application: its cluster, its Namespace, and which kinds are namespaced there. */
 import { CLUSTER_SCOPED_KINDS } from '../../knowledge/cluster-scoped-kinds.ts'
-import { crdSpecOf } from '../../model/as-written.ts'
-import { builtInKindOf, groupOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { crdSpecOf } from '../../model/objects/as-written.ts'
+import { builtInKindOf, groupOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { incrementalFilter } from '../gitops/incremental-scan.ts'
 import { IN_CLUSTER, type RenderScope } from '../gitops/tool.ts'
 import { crdDefinesKindOf } from '../steps/helm-new-kinds.ts'

@@ -5,11 +5,11 @@
 
 import { isLimitError } from '../../../std/budget.ts'
 import { isMap } from '../../../std/json-value.ts'
-import type { Application } from '../../model/application.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { kindOf, titleOf } from '../../model/identity.ts'
-import { join } from '../../model/paths.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { type FileTree, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import { kindOf, titleOf } from '../../model/objects/identity.ts'
 import {
   fieldPlace,
   isFinding,

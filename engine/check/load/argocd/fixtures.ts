@@ -1,6 +1,6 @@
 /** Argo CD objects and charts for the tests of this folder. */
 import { jsonAtPath } from '../../../std/json-value.ts'
-import type { Application } from '../../model/application.ts'
+import type { Application } from '../../model/applications/application.ts'
 import type { Sources } from '../discovery/discover.ts'
 
 export const REPOSITORY_URL = 'https://git.example.com/shop/deploy.git'

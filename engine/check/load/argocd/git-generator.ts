@@ -7,9 +7,9 @@
 import { isList, isMap, type JsonObject, jsonTextAt } from '../../../std/json-value.ts'
 import { pathNotFoundRule } from '../../findings/gitops/path-not-found.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { isFile } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { isFile } from '../../model/files/file-tree.ts'
+import { baseName, join, parentOf } from '../../model/files/paths.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { incrementalFilter } from '../gitops/incremental-scan.ts'
 import {
   isFinding,

@@ -5,8 +5,8 @@
  * Upstream: github.com/argoproj/argo-cd/controller/sync.go, util/argo/normalizers
  * Left out: `managedFieldsManagers`, jq expressions that are more than a path, and the customizations in `argocd-cm`.
  */
-import { groupOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { groupOf, kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type LocatedField, locatedItemsAt, textOrEmptyAt } from './field.ts'
 
 /** The keys and list indexes that lead to a field. `*` is every item of a list. */

@@ -10,7 +10,7 @@
  */
 import { invalidSourceRule } from '../../findings/gitops/invalid-source.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Assumption } from '../../model/assumption.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import type { BuiltKustomization } from '../kustomize/kustomize-charts.ts'
 import { fieldPlace, textOrEmptyAt } from './field.ts'
 import { argoSetting } from './settings.ts'

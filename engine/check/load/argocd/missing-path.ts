@@ -1,8 +1,8 @@
 /** Reports a folder or a file that an Argo CD Application names and its repository lacks. */
 import { pathNotFoundRule } from '../../findings/gitops/path-not-found.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Finding } from '../../model/finding.ts'
-import { join, segmentsOf } from '../../model/paths.ts'
+import { join, segmentsOf } from '../../model/files/paths.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { refusedPath } from '../files/refused-paths.ts'
 import { uninitializedSubmoduleFinding } from '../files/submodules.ts'
 import { repositoryKey } from '../gitops/repository.ts'

@@ -8,8 +8,8 @@
  * Left out: the `namespaces` of a scoped cluster, and regular expressions in `sourceNamespaces`. Both permit every namespace.
  */
 import { matchesSelector } from '../../../api/selector.ts'
-import { groupOf, kindOf, nameOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { groupOf, kindOf, nameOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { RenderScope } from '../gitops/tool.ts'
 import { argoSecrets, argoSecretValue } from './clusters.ts'
 import type { DestinationCluster } from './destination.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { declaredObjectsOf } from '../entry-points/declared.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { application } from './fixtures.ts'

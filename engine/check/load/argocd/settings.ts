@@ -7,10 +7,10 @@
 
 import { weakCache } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'
-import { isFile } from '../../model/file-tree.ts'
-import { nameOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { join, segmentsOf } from '../../model/paths.ts'
+import { isFile } from '../../model/files/file-tree.ts'
+import { join, segmentsOf } from '../../model/files/paths.ts'
+import { nameOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { incrementalFilter } from '../gitops/incremental-scan.ts'
 import type { RenderScope } from '../gitops/tool.ts'
 import {

@@ -6,9 +6,9 @@
  */
 import { mergePatch } from '../../../api/merge-patch.ts'
 import { type JsonValue, jsonAtPath, jsonMapAt, withoutKey } from '../../../std/json-value.ts'
-import { type FileTree, isFile } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
-import { join } from '../../model/paths.ts'
+import { type FileTree, isFile } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { overrideFileNames } from '../files/source-overrides.ts'
 import { isFinding, type LocatedField, locatedFile, textOrEmptyAt } from './field.ts'
 import type { ArgoContext } from './repositories.ts'

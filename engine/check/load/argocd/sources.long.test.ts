@@ -1,6 +1,6 @@
 /** How the settings of an Application's source select its repository, its tool, its files and its overrides. */
 import { expect, test } from 'vitest'
-import { nameOf } from '../../model/identity.ts'
+import { nameOf } from '../../model/objects/identity.ts'
 import { chartAt, podSpec, yaml } from '../fixtures.ts'
 import { applicationOf, argoApplication, CLONE_URL, causesIn, loadClone } from '../gitops/fixtures.ts'
 import '../../../parts/index.ts'

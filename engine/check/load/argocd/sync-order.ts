@@ -3,10 +3,10 @@
  *
  * Upstream: github.com/argoproj/argo-cd/gitops-engine/pkg/sync/sync_tasks.go
  */
-import { isBuiltIn, nameOf } from '../../model/identity.ts'
-import { isCrd } from '../../model/kinds.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import { isBuiltIn, nameOf } from '../../model/objects/identity.ts'
+import { isCrd } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import { crdDefinesKindOf } from '../steps/helm-new-kinds.ts'
 import { isHook, PHASES, phasesOf, waveOf } from './annotations.ts'
 

@@ -21,7 +21,7 @@ import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/jso
 import { getOwn } from '../../../std/own.ts'
 import { invalidTemplateRule } from '../../findings/gitops/invalid-template.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { RENDER_TIME } from '../files/offline-client.ts'
 import { isTrueAt, type LocatedField, locatedAt, locatedItemsAt, locationOfField, textOrEmptyAt } from './field.ts'
 

@@ -6,8 +6,8 @@ import { globPattern } from '../../../helm/chart/glob.ts'
 import { type Limit, newBudget, spend } from '../../../std/budget.ts'
 import { memoizeByString } from '../../../std/cache.ts'
 import { editDistance } from '../../../std/edit-distance.ts'
-import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { join, segmentsOf } from '../../model/paths.ts'
+import { type FileTree, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import { join, segmentsOf } from '../../model/files/paths.ts'
 
 /**
  * This limit applies below one folder, such as the `path` of an Application, and to each search for a pattern of a git

@@ -8,9 +8,9 @@
  */
 import { notRenderedRule } from '../../findings/gitops/not-rendered.ts'
 import { causeUnder } from '../../findings/rule.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import type { Finding, Place } from '../../model/finding.ts'
-import type { UnfollowedPath } from '../../model/unfollowed-path.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import type { Finding, Place } from '../../model/findings/finding.ts'
+import type { UnfollowedPath } from '../../model/findings/unfollowed-path.ts'
 import { isKnownAsThisRepository } from '../gitops/repository.ts'
 import { fieldPlace, isUnresolved, type LocatedField, locatedAt, textOrEmptyAt } from './field.ts'
 import { type ArgoContext, sourcesOf } from './repositories.ts'

@@ -8,9 +8,9 @@ import { isWithin } from '../../../std/paths.ts'
 import { invalidSourceRule } from '../../findings/gitops/invalid-source.ts'
 import { notRenderedRule } from '../../findings/gitops/not-rendered.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { isFile } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
-import { clean, join, parentOf, relative } from '../../model/paths.ts'
+import { isFile } from '../../model/files/file-tree.ts'
+import { clean, join, parentOf, relative } from '../../model/files/paths.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { locateRemote } from '../files/remote-copies.ts'
 import {
   fieldPlace,

@@ -5,9 +5,9 @@
 
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { isWithin } from '../../../std/paths.ts'
-import type { SourceBase } from '../../model/base.ts'
-import { type FileTree, isFile, isFolder, memoryFiles } from '../../model/file-tree.ts'
-import { baseName, clean, join, parentOf, relative, segmentsOf } from '../../model/paths.ts'
+import { type FileTree, isFile, isFolder, memoryFiles } from '../../model/files/file-tree.ts'
+import { baseName, clean, join, parentOf, relative, segmentsOf } from '../../model/files/paths.ts'
+import type { SourceBase } from '../../model/results/base.ts'
 import { readArchive } from '../charts/chart-files.ts'
 import { isInGitFolder } from '../files/read-gate.ts'
 

@@ -1,8 +1,8 @@
 /** Rewrites places so that they name the files of the old revision. */
 
-import type { Application } from '../../model/application.ts'
-import type { SourceBase } from '../../model/base.ts'
-import type { Place } from '../../model/finding.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { SourceBase } from '../../model/results/base.ts'
 import { withPlaces } from '../files/positions.ts'
 
 /** Rewrites a source location so that it names the file of the old revision. */

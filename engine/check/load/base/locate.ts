@@ -6,12 +6,12 @@
  */
 
 import { isWithin } from '../../../std/paths.ts'
-import type { DumpBase, SourceBase } from '../../model/base.ts'
-import type { BaseInfo } from '../../model/change-result.ts'
-import { type FileTree, isFile, isFolder, requireAllowed } from '../../model/file-tree.ts'
-import { placeText } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { baseName, clean, join, parentOf } from '../../model/paths.ts'
+import { type FileTree, isFile, isFolder, requireAllowed } from '../../model/files/file-tree.ts'
+import { baseName, clean, join, parentOf } from '../../model/files/paths.ts'
+import { placeText } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { DumpBase, SourceBase } from '../../model/results/base.ts'
+import type { BaseInfo } from '../../model/results/change-result.ts'
 import { isDumped } from '../files/dumps.ts'
 import { type AllowedPaths, leavesWorkTree, restrictedFiles } from '../files/read-gate.ts'
 import { readManifests } from '../files/read-manifests.ts'

@@ -1,10 +1,10 @@
 /** Decides which paths, Helm values files and Config to load from the base, the old revision that `--base` names. */
 
-import type { SourceBase } from '../../model/base.ts'
-import type { BaseInfo } from '../../model/change-result.ts'
-import type { Config } from '../../model/config.ts'
-import { type FileTree, isFile } from '../../model/file-tree.ts'
-import { clean, join, parentOf } from '../../model/paths.ts'
+import type { Config } from '../../model/applications/config.ts'
+import { type FileTree, isFile } from '../../model/files/file-tree.ts'
+import { clean, join, parentOf } from '../../model/files/paths.ts'
+import type { SourceBase } from '../../model/results/base.ts'
+import type { BaseInfo } from '../../model/results/change-result.ts'
 import { owningChart } from '../files/source-folders.ts'
 import type { Mounted } from './folder.ts'
 import { withEmptyFolders } from './views.ts'

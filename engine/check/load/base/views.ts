@@ -3,8 +3,8 @@
  * be loaded with the same paths.
  */
 
-import type { FileTree } from '../../model/file-tree.ts'
-import { isRemotePath } from '../../model/remote-source.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { isRemotePath } from '../../model/files/remote-source.ts'
 
 /** A path that only one revision has is an empty folder in the other, so that both can be asked for it. */
 export function withEmptyFolders(files: FileTree, paths: readonly string[]): FileTree {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { withQueryStore } from '../../queries/store.ts'
 import { withFile } from '../files/with-file.ts'
 import { cachedChart } from './chart-cache.ts'

@@ -3,7 +3,7 @@ import type { Dependency } from '../../../helm/chart/chart.ts'
 import { parseConstraint, parseSemver, satisfies } from '../../../helm/chart/semver.ts'
 import { isList, isMap, jsonAtPath } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
-import type { ChartSource } from '../../model/remote-source.ts'
+import type { ChartSource } from '../../model/files/remote-source.ts'
 
 /** Returns the text of a file of one chart. */
 export type ChartText = (name: string) => string | undefined

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { tree as linkedTree } from '../fixtures.ts'
 import { readChart } from './chart-files.ts'
 import { chartYaml, dbSubchart, inFolder, withDependencies } from './fixtures.ts'

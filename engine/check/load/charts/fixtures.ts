@@ -2,8 +2,8 @@
 
 import { type Chart, loadChart } from '../../../helm/chart/chart.ts'
 import type { JsonValue } from '../../../std/json-value.ts'
-import type { Candidate, ValueOverride } from '../../model/values-candidate.ts'
-import type { ChartRenderer } from '../../model/values-renderer.ts'
+import type { ChartRenderer } from '../../model/applications/values-renderer.ts'
+import type { Candidate, ValueOverride } from '../../model/findings/values-candidate.ts'
 import { load } from '../discovery/fixtures.ts'
 import type { Condition } from '../template-analysis/use.ts'
 import { valueUsesOf } from '../template-analysis/uses.ts'

@@ -5,9 +5,9 @@ import { capabilitiesWith, DEFAULT_KUBE_VERSION } from '../../../helm/render-rel
 import { lazy } from '../../../std/cache.ts'
 import { drawForSeed } from '../../../std/draw.ts'
 import { hours, seconds } from '../../../std/time.ts'
-import type { Config } from '../../model/config.ts'
-import type { ClusterCapabilities } from '../../model/helm-release.ts'
-import type { RenderState, Revision } from '../../model/helm-revision.ts'
+import type { Config } from '../../model/applications/config.ts'
+import type { ClusterCapabilities } from '../../model/applications/helm-release.ts'
+import type { RenderState, Revision } from '../../model/applications/helm-revision.ts'
 import { RENDER_TIME } from '../files/offline-client.ts'
 
 /** The time between two renders. It is long enough for both the date and the time of day to differ. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { packChart } from '../../../helm/archive.ts'
 import { bytesIn } from '../../../std/ustar.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { loadChart } from '../helm/helm.ts'
 import { chartYaml, dbSubchart, ifBlock, inFolder, webChart, webRepository, withDependencies } from './fixtures.ts'
 

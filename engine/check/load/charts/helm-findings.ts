@@ -8,12 +8,17 @@ import { jsonAtPath } from '../../../std/json-value.ts'
 import type { Position } from '../../../std/yaml/problem.ts'
 import { helmRenderRule } from '../../findings/helm/helm-render.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { type Finding, PACKAGED_LINE, type Place } from '../../model/finding.ts'
-import { type HelmError, rejectsValues, type SchemaViolations, type TemplatePosition } from '../../model/helm-error.ts'
-import type { ChartFile } from '../../model/helm-release.ts'
-import { join } from '../../model/paths.ts'
-import type { QueryStore } from '../../model/query-store.ts'
+import type { ChartFile } from '../../model/applications/helm-release.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
+import type { QueryStore } from '../../model/files/query-store.ts'
+import { type Finding, PACKAGED_LINE, type Place } from '../../model/findings/finding.ts'
+import {
+  type HelmError,
+  rejectsValues,
+  type SchemaViolations,
+  type TemplatePosition,
+} from '../../model/findings/helm-error.ts'
 import { placeInText, startOf } from '../files/positions.ts'
 import { locateRemote } from '../files/remote-copies.ts'
 import type { MissingDependency } from './chart-cache.ts'

@@ -12,7 +12,7 @@ import type {
   SchemaViolations,
   TemplateCall,
   TemplatePosition,
-} from '../../model/helm-error.ts'
+} from '../../model/findings/helm-error.ts'
 import { valuesNamedIn } from './value-positions.ts'
 
 /** `execution error at (web/templates/secret.yaml:7:14): password is required` */

@@ -5,10 +5,10 @@
 import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
 import { memoize, memoizeByString } from '../../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
-import type { Place } from '../../model/finding.ts'
-import type { ValuesLayer } from '../../model/helm-release.ts'
-import { hasPathPrefix } from '../../model/identity.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import type { ValuesLayer } from '../../model/applications/helm-release.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import { hasPathPrefix } from '../../model/objects/identity.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import { follow, type PathStep, pathStepsOf } from '../files/positions.ts'
 
 /** A value that the user gave and that nothing overrides. */

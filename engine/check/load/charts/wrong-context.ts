@@ -2,7 +2,7 @@
  * Finds the call that gave a Helm named template something other than the root context, the object with `.Values` and `.Release`. Each
  * step of an error's trace passes on the dot, `$` or something else, and `with` and `range` change what the dot is.
  */
-import type { TemplateCall, TemplatePosition } from '../../model/helm-error.ts'
+import type { TemplateCall, TemplatePosition } from '../../model/findings/helm-error.ts'
 
 const BLOCK_KEYWORD = /\{\{-?\s*(if|with|range|define|block|else with|else|end)\b/g
 

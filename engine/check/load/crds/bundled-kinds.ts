@@ -9,16 +9,16 @@ import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import { gitOpsReleases } from '../../knowledge/gitops-schemas.ts'
 import { bundledKinds } from '../../knowledge/operator-schemas.ts'
-import type { Application } from '../../model/application.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import {
   compareMinorVersions,
   type GitOpsToolName,
   KNOWN_GITOPS_TOOLS,
   type MinorVersion,
-} from '../../model/gitops-version.ts'
-import { kindOf } from '../../model/identity.ts'
-import type { BundledKind } from '../../model/kind-schema.ts'
-import type { Manifest } from '../../model/manifest.ts'
+} from '../../model/versions/gitops-version.ts'
+import type { BundledKind } from '../../model/versions/kind-schema.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { installedVersions, referencedVersions } from '../gitops/installed-version.ts'
 import { knownToolVersion } from '../gitops/tool-version.ts'

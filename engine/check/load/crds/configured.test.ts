@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
-import { titleOf } from '../../model/identity.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import { manifest, tree, yaml } from '../fixtures.ts'
 import { loadConfiguredSchemas } from './configured.ts'
 

@@ -1,11 +1,11 @@
 /** Finds the CustomResourceDefinitions of the input that define the kind of a custom resource. */
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath, jsonListAt } from '../../../std/json-value.ts'
-import { crdSpecOf } from '../../model/as-written.ts'
-import { groupOf, kindOf } from '../../model/identity.ts'
-import { isCrd } from '../../model/kinds.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { sharedDepth } from '../../model/paths.ts'
+import { sharedDepth } from '../../model/files/paths.ts'
+import { crdSpecOf } from '../../model/objects/as-written.ts'
+import { groupOf, kindOf } from '../../model/objects/identity.ts'
+import { isCrd } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export const versionOf = ({ object }: Manifest): string => String(object.apiVersion).split('/').at(-1)!
 

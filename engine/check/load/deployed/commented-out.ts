@@ -1,8 +1,8 @@
 /** Finds the comment that switches a source off: an entry of a kustomization, the path of a Flux or Argo CD object, or a command of the pipeline. */
 import { lazy } from '../../../std/cache.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Place } from '../../model/finding.ts'
-import { join } from '../../model/paths.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
+import type { Place } from '../../model/findings/finding.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'
 

@@ -1,10 +1,10 @@
 /** Loads the sources as the repository deploys them, each with the evidence for that. */
 
 import { unique } from '../../../std/lists.ts'
-import type { Application } from '../../model/application.ts'
-import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { CreatedObject, Pipeline, RemoteInstall, SourceCommand } from '../../model/pipeline.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { CreatedObject, Pipeline, RemoteInstall, SourceCommand } from '../../model/files/pipeline.ts'
+import type { DeploymentEvidence } from '../../model/findings/deployment-evidence.ts'
 import { loadSources, type Sources } from '../discovery/discover.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 import { commandFinder, isDeployment, manifestFilesOf, onlyFile } from '../files/pipeline-commands.ts'

@@ -1,8 +1,8 @@
 /** Decides which entry points of Flux and Argo CD are roots, and which are left over beside the roots. */
 import { sum } from '../../../std/lists.ts'
-import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
-import type { Place } from '../../model/finding.ts'
-import { parentOf } from '../../model/paths.ts'
+import { parentOf } from '../../model/files/paths.ts'
+import type { DeploymentEvidence } from '../../model/findings/deployment-evidence.ts'
+import type { Place } from '../../model/findings/finding.ts'
 import type { EntryPointFacts } from '../entry-points/facts.ts'
 import type { Scope } from './scope.ts'
 

@@ -2,8 +2,8 @@
  * When baselines had format 2, the commands of a script that is named like a test had no effect. Such a baseline matches only if that stays
  * so. For the same reason, `confirm: [.]` covers what only such scripts leave out.
  */
-import { baseName, relative } from '../../model/paths.ts'
-import type { SourceCommand } from '../../model/pipeline.ts'
+import { baseName, relative } from '../../model/files/paths.ts'
+import type { SourceCommand } from '../../model/files/pipeline.ts'
 import type { Scope } from './scope.ts'
 
 /** `test-and-deploy.yml` is none. This belongs to the format, so it must not change. */

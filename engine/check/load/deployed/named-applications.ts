@@ -5,7 +5,7 @@
  * object that may deploy the folder cannot be rendered, the `discover` rule of a plugin may match the folder, or an
  * app-of-apps chart was rendered with its default values.
  */
-import type { Application } from '../../model/application.ts'
+import type { Application } from '../../model/applications/application.ts'
 
 /** Only the doubts that come from a guess still lower its errors. */
 export function asNamed(application: Application): Application {

@@ -2,8 +2,8 @@
 
 import { isExamplePath, isStageName, stageFolderOf, stageIn } from '../../../links/names/stage.ts'
 import { isWithin } from '../../../std/paths.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { clean, join, relative } from '../../model/paths.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { clean, join, relative } from '../../model/files/paths.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 
 export interface Scope {

@@ -1,8 +1,8 @@
 /** Recognises a vendored chart, which was copied from another repository. */
 import { type JsonValue, jsonListAt } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { baseName, join, relative } from '../../model/paths.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { baseName, join, relative } from '../../model/files/paths.ts'
 import { fileText } from '../files/text.ts'
 import { repositoryKey } from '../gitops/repository.ts'
 

@@ -6,8 +6,8 @@
 import { globPattern } from '../../../helm/chart/glob.ts'
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { memoize } from '../../../std/cache.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { relative } from '../../model/paths.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { relative } from '../../model/files/paths.ts'
 import { cachedChart } from '../charts/chart-cache.ts'
 import type { ChartFiles } from '../charts/chart-files.ts'
 

@@ -4,8 +4,8 @@
  * Upstream: github.com/helm/chart-testing
  */
 
-import { isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { join } from '../../model/paths.ts'
+import { isFile, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { matches } from '../files/exclusions.ts'
 import { loadChart } from '../helm/helm.ts'

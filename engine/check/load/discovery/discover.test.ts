@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { chartAt, tree, yaml } from '../fixtures.ts'
 import { loadManifests } from './discover.ts'
 import { configMap, deployment, findingsOf, layoutOf, load, titlesOf } from './fixtures.ts'

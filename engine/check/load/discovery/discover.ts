@@ -8,16 +8,21 @@
 import { isWithin } from '../../../std/paths.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { unusedValuesRule } from '../../findings/values/unused-values.ts'
-import { type Application, mergeLoaded, type Skipped, type SourceLoadResult } from '../../model/application.ts'
-import { DEFAULT_CONFIG, type SourceConfig } from '../../model/config.ts'
-import { type FileTree, isFile, isFolder } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
-import { type Guess, withGuesses } from '../../model/guess.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Outline } from '../../model/outline.ts'
-import { mayHaveOwnDocument } from '../../model/own-documents.ts'
-import { clean, join } from '../../model/paths.ts'
-import type { SourceCommand } from '../../model/pipeline.ts'
+import {
+  type Application,
+  mergeLoaded,
+  type Skipped,
+  type SourceLoadResult,
+} from '../../model/applications/application.ts'
+import { DEFAULT_CONFIG, type SourceConfig } from '../../model/applications/config.ts'
+import { type Guess, withGuesses } from '../../model/applications/guess.ts'
+import { type FileTree, isFile, isFolder } from '../../model/files/file-tree.ts'
+import type { Outline } from '../../model/files/outline.ts'
+import { clean, join } from '../../model/files/paths.ts'
+import type { SourceCommand } from '../../model/files/pipeline.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { mayHaveOwnDocument } from '../../model/objects/own-documents.ts'
 import { withQueryStore } from '../../queries/store.ts'
 import { renderGitOpsApplications } from '../entry-points/deployments.ts'
 import type { EntryPointFacts } from '../entry-points/facts.ts'

@@ -3,14 +3,14 @@
  * rendered or built, before `prepare` handles encrypted values, variables, hooks and the namespace.
  *
  * With `--base`, a source that the change does not reach is not rendered, and its draft has an outline: a record of the source that
- * takes the place of its objects. See `model/outline.ts`.
+ * takes the place of its objects. See `model/files/outline.ts`.
  */
 
 import { lazy } from '../../../std/cache.ts'
-import type { Application, Skipped, SourceLoadResult, SourceType } from '../../model/application.ts'
-import { withGuesses } from '../../model/guess.ts'
-import type { Release } from '../../model/helm-release.ts'
-import { baseName, clean, join } from '../../model/paths.ts'
+import type { Application, Skipped, SourceLoadResult, SourceType } from '../../model/applications/application.ts'
+import { withGuesses } from '../../model/applications/guess.ts'
+import type { Release } from '../../model/applications/helm-release.ts'
+import { baseName, clean, join } from '../../model/files/paths.ts'
 import { chartField, localDependencies } from '../charts/chart-files.ts'
 import { versionCapabilities } from '../charts/helm-environment.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { referenceFinder } from '../files/kustomize-references.ts'
 import { chartAt, emptyFiles, refusing, tree } from '../fixtures.ts'
 import { findSources } from './find.ts'

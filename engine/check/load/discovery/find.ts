@@ -1,9 +1,9 @@
 /** Resolves the paths that the user gave to charts, kustomizations and files. */
 
 import { isWithin } from '../../../std/paths.ts'
-import { clusterPathsOf, DEFAULT_CONFIG } from '../../model/config.ts'
-import { type FileTree, isFolder, requireAllowed } from '../../model/file-tree.ts'
-import { baseName, parentOf } from '../../model/paths.ts'
+import { clusterPathsOf, DEFAULT_CONFIG } from '../../model/applications/config.ts'
+import { type FileTree, isFolder, requireAllowed } from '../../model/files/file-tree.ts'
+import { baseName, parentOf } from '../../model/files/paths.ts'
 import { type DiscoveryContext, STDIN_NAME } from '../files/discovery-context.ts'
 import { gitignoreIn, gitignoresAbove, type IgnoreRules, ignoreRulesOf, matches } from '../files/exclusions.ts'
 import { isChart, KUSTOMIZATION_FILES, kustomizationFile, owningChart } from '../files/source-folders.ts'

@@ -1,8 +1,8 @@
 /** Small repositories for the tests of this folder. */
 
-import type { Application } from '../../model/application.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { placeText } from '../../model/finding.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { placeText } from '../../model/findings/finding.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 import { loadSources, type Sources } from './discover.ts'
 

@@ -4,12 +4,12 @@
  */
 import { allServed } from '../../../api/schema-table.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Guess } from '../../model/guess.ts'
-import { groupOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
-import { parentOf } from '../../model/paths.ts'
+import type { Guess } from '../../model/applications/guess.ts'
+import { parentOf } from '../../model/files/paths.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { groupOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import { type SourceFile, unrelatedFile } from './classify.ts'
 
 /** A built-in API group that is no longer served, but that old manifests still use. */

@@ -2,9 +2,9 @@
  * Finds the charts, kustomizations and manifests in hidden folders, such as `.ci`. Discovery does not check these folders, so the report
  * lists such files as skipped.
  */
-import { type Application, HIDDEN_BY_GITIGNORE, type Skipped } from '../../model/application.ts'
-import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { type Application, HIDDEN_BY_GITIGNORE, type Skipped } from '../../model/applications/application.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import { baseName, join, parentOf } from '../../model/files/paths.ts'
 import { fileText } from '../files/text.ts'
 import { resemblesManifest } from './classify.ts'
 import { type FolderContents, MANIFEST_NAME } from './walk.ts'

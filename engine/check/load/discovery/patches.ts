@@ -6,9 +6,9 @@
 import { podTemplatePathOf } from '../../../api/pod-template.ts'
 import type { Service } from '../../../api/types.generated.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
-import { asWritten } from '../../model/as-written.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import { asWritten } from '../../model/objects/as-written.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import type { SourceFile } from './classify.ts'
 
 /** `patch.yaml`, `replicas-patch.yaml` or `patches/replicas.yaml`. */

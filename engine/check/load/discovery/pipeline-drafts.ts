@@ -5,8 +5,8 @@
  * folder that matches, and that a published chart such as `acme/shop` means the chart of that name in the repository.
  * Errors in what the command deploys stay warnings until `confirm` lists the chart or folder, or a folder above it.
  */
-import type { FileTree } from '../../model/file-tree.ts'
-import type { SourceCommand } from '../../model/pipeline.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { SourceCommand } from '../../model/files/pipeline.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { commandFinder } from '../files/pipeline-commands.ts'
 import { withoutOutlines } from '../outline/units.ts'

@@ -4,11 +4,11 @@
  */
 import { isMap } from '../../../std/json-value.ts'
 import { apiErrorOf, unknownFieldOf } from '../../findings/manifests/api-errors.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Guess } from '../../model/guess.ts'
-import { groupOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { baseName } from '../../model/paths.ts'
+import type { Guess } from '../../model/applications/guess.ts'
+import { baseName } from '../../model/files/paths.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { groupOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { mayHoldPlaceholder } from '../prepare/placeholders.ts'
 import type { SourceFile } from './classify.ts'
 

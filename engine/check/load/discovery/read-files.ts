@@ -2,9 +2,9 @@
 
 import { isWithin } from '../../../std/paths.ts'
 import { YAML_LIMIT } from '../../../std/yaml.ts'
-import { isFile, isFolder } from '../../model/file-tree.ts'
-import { mayHaveOwnDocument } from '../../model/own-documents.ts'
-import { baseName, parentOf } from '../../model/paths.ts'
+import { isFile, isFolder } from '../../model/files/file-tree.ts'
+import { baseName, parentOf } from '../../model/files/paths.ts'
+import { mayHaveOwnDocument } from '../../model/objects/own-documents.ts'
 import { type DiscoveryContext, STDIN_NAME } from '../files/discovery-context.ts'
 import { type KustomizationReference, RESOURCE_FIELDS } from '../files/kustomize-references.ts'
 import { load, loadQuery } from '../files/load-query.ts'

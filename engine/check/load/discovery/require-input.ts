@@ -1,8 +1,8 @@
 /** Ends a run whose paths hold nothing to check with a usage error, which says what was skipped and why. */
 import { counted } from '../../../std/plural.ts'
 import { notEvaluatedRule } from '../../findings/sources/not-evaluated.ts'
-import { skipReasonText } from '../../model/application.ts'
-import type { FileTree } from '../../model/file-tree.ts'
+import { skipReasonText } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
 import { STDIN_NAME } from '../files/discovery-context.ts'
 import type { Sources } from './discover.ts'
 

@@ -3,11 +3,11 @@
  * copied into the applications that need it, unless it belongs to an alternative version of them.
  */
 import { groupBy } from '../../../std/group-by.ts'
-import type { Application, SourceLoadResult } from '../../model/application.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { DeliveryTool } from '../../model/delivery.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { segmentsOf, sharedDepth } from '../../model/paths.ts'
+import type { Application, SourceLoadResult } from '../../model/applications/application.ts'
+import type { DeliveryTool } from '../../model/applications/delivery.ts'
+import { segmentsOf, sharedDepth } from '../../model/files/paths.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { objectLinkKey, requiredObjectsOf } from '../files/links.ts'
 
 /** `staging` in `src/web/overlays/staging` makes `platform/overlays/staging` the best match. */

@@ -1,8 +1,8 @@
 /** Recognises the folders that hold the input of tests. Their manifests are often invalid on purpose, and are not deployed. */
 
 import { TEST_RUNNERS } from '../../knowledge/test-runners.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { baseName, join, parentOf } from '../../model/files/paths.ts'
 
 /** Names that only tests use: `testdata`, `e2e-test-fixtures`, `__snapshots__`, `golden`. */
 const DATA_FOLDER =

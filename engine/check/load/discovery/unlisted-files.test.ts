@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { placeText } from '../../model/finding.ts'
+import { placeText } from '../../model/findings/finding.ts'
 import { tree } from '../fixtures.ts'
 import { unlistedFiles } from './unlisted-files.ts'
 

@@ -3,12 +3,12 @@
 import { distinctBy } from '../../../std/lists.ts'
 import { unknownKindRule } from '../../findings/manifests/unknown-kind.ts'
 import { causeUnder, createFinding } from '../../findings/rule.ts'
-import type { Application } from '../../model/application.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { type Finding, placeText } from '../../model/finding.ts'
-import { isCheck } from '../../model/kinds.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { diagnoseOwnType } from '../../model/own-documents.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { type Finding, placeText } from '../../model/findings/finding.ts'
+import { isCheck } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { diagnoseOwnType } from '../../model/objects/own-documents.ts'
 
 /** Whether the finding is one of those that this file creates. */
 export function isAboutUnreadDocument(finding: Finding): boolean {

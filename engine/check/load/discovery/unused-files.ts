@@ -11,12 +11,12 @@ import {
   uncheckedValuesRule,
   valuesRemedy,
 } from '../../findings/values/unchecked-values.ts'
-import type { Skipped } from '../../model/application.ts'
-import type { Config } from '../../model/config.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
-import { relative, segmentsOf } from '../../model/paths.ts'
-import { isRemotePath } from '../../model/remote-source.ts'
+import type { Skipped } from '../../model/applications/application.ts'
+import type { Config } from '../../model/applications/config.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { relative, segmentsOf } from '../../model/files/paths.ts'
+import { isRemotePath } from '../../model/files/remote-source.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { withReadListener } from '../../queries/reads.ts'
 import { startOf } from '../files/positions.ts'
 import { isChart } from '../files/source-folders.ts'

@@ -1,8 +1,8 @@
 /** Walks a folder and lists the charts, the kustomizations and the YAML and JSON files in it. */
 
 import { isWithin } from '../../../std/paths.ts'
-import { type FileTree, isFile, sortedNames } from '../../model/file-tree.ts'
-import { join } from '../../model/paths.ts'
+import { type FileTree, isFile, sortedNames } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
 import { gitignoreIn, gitignoresAbove, type IgnoreRules, matches } from '../files/exclusions.ts'
 import { isChart, KUSTOMIZATION_FILES } from '../files/source-folders.ts'
 import { type ToolInput, toolInputAt } from './other-tools.ts'

@@ -2,8 +2,8 @@
  * Lists the Dockerfiles of a repository, and the Compose and pipeline files that may build them. It reads only .gitignore files. Source code can be far
  * larger than the manifests, so the search goes level by level, and stops after a fixed number of folders.
  */
-import { type FileTree, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { baseName, join } from '../../model/paths.ts'
+import { type FileTree, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import { baseName, join } from '../../model/files/paths.ts'
 import { isTestData } from '../discovery/test-data.ts'
 import type { VisitedFolder } from '../discovery/walk.ts'
 import { gitignoreIn, matches } from '../files/exclusions.ts'

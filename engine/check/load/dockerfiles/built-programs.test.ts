@@ -1,6 +1,6 @@
 /** Which Dockerfile builds an image, and what it states about SIGTERM. */
 import { describe, expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { restrictedFiles } from '../files/read-gate.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { builtProgramFinder } from './built-programs.ts'

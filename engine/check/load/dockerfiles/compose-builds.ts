@@ -6,9 +6,9 @@
  */
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
 import { jsonAtPath, jsonListAt, jsonMapAt, jsonTextAt } from '../../../std/json-value.ts'
-import type { ImageBuild } from '../../model/built-program.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { join, parentOf } from '../../model/paths.ts'
+import type { ImageBuild } from '../../model/applications/built-program.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { join, parentOf } from '../../model/files/paths.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { fileText } from '../files/text.ts'
 

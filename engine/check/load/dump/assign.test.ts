@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { titleOf } from '../../model/identity.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import { load, titlesOf } from '../discovery/fixtures.ts'
 import { application, chartAt, manifest, mapping, object, yaml } from '../fixtures.ts'
 import { revisionsFromDump } from './assign.ts'

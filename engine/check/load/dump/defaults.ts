@@ -1,7 +1,7 @@
 /** Infers the default namespace and the Helm release names from a dump, for checked files that name neither. */
 
-import { builtInKindOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { builtInKindOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { ExistingInstallation } from '../files/discovery-context.ts'
 import { releaseOfChart, releasesIn } from './releases.ts'
 

@@ -3,11 +3,11 @@
  * that a simulated upgrade merges fields in the same way.
  */
 
-import type { Application } from '../../model/application.ts'
-import { inApplyOrder } from '../../model/apply-order.ts'
-import type { DeliveryStep, DeliveryTool, WriteMethod } from '../../model/delivery.ts'
-import { objectIdOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { DeliveryStep, DeliveryTool, WriteMethod } from '../../model/applications/delivery.ts'
+import { inApplyOrder } from '../../model/objects/apply-order.ts'
+import { objectIdOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { deliveryOf, KUBECTL } from '../steps/kubectl.ts'
 import { removedFrom } from '../steps/pruning.ts'
 import { KUBECTL_MANAGER } from '../steps/tools.ts'

@@ -12,9 +12,9 @@ import {
 import { parsePlainJson } from '../../../std/json.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import { builtInKindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { annotationText, writtenMetadata } from '../../model/metadata.ts'
+import { builtInKindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { annotationText, writtenMetadata } from '../../model/objects/metadata.ts'
 import { withoutServerFields } from '../files/dumps.ts'
 
 /** The lists whose items are merged one by one, and the fields that identify an item. */

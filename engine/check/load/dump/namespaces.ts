@@ -1,8 +1,8 @@
 /** What a real cluster enforces in a namespace, and how an apply changes that. A live object is one that was read from the cluster. */
 import { isMap, type JsonObject, jsonListAt, jsonMapAt, withJsonAtPath } from '../../../std/json-value.ts'
 import { hasOwn } from '../../../std/own.ts'
-import { isBuiltIn } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { isBuiltIn } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { withObject } from '../files/positions.ts'
 import { isAdmissionPolicyOrBinding } from '../references/admission-policies.ts'
 import { lastApplied } from './fields.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { titleOf } from '../../model/identity.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import { manifest, podSpec } from '../fixtures.ts'
 import { objectsRelevantTo } from './others.ts'
 

@@ -3,8 +3,8 @@
  * added to the simulated cluster.
  */
 import { groupBy } from '../../../std/group-by.ts'
-import { kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { dumpLookup, withoutServerFields } from '../files/dumps.ts'
 import { providedBy, requiredObjectsOf } from '../files/links.ts'
 import { withObject } from '../files/positions.ts'

@@ -8,11 +8,11 @@ import {
   HELM_RELEASE_NAMESPACE_ANNOTATION,
   LAST_APPLIED_ANNOTATION,
 } from '../../../api/well-known-names.ts'
-import type { Application } from '../../model/application.ts'
-import type { ReleaseOwner } from '../../model/delivery.ts'
-import { kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { annotationText, labelText, ownerReferencesOf } from '../../model/metadata.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { ReleaseOwner } from '../../model/applications/delivery.ts'
+import { kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { annotationText, labelText, ownerReferencesOf } from '../../model/objects/metadata.ts'
 
 /** Controllers copy the labels and annotations of an owner to the objects that they create. */
 export const hasController = ({ object }: Manifest): boolean =>

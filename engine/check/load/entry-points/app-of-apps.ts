@@ -5,9 +5,9 @@
 
 import type { JsonObject } from '../../../std/json-value.ts'
 import { isWithin } from '../../../std/paths.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { baseName, join, relative } from '../../model/paths.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { baseName, join, relative } from '../../model/files/paths.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { LOCAL_SERVER } from '../argocd/clusters.ts'
 import { locatedAt, locatedManifest, textItemsAt, textOrEmptyAt } from '../argocd/field.ts'
 import { isApplicationOrSet, sourcesOf, THIS_REPOSITORY } from '../argocd/repositories.ts'

@@ -1,8 +1,8 @@
 /** Turns what Flux and Argo CD deploy into applications, and assigns each to an environment, which names its cluster. */
 
 import { groupBy } from '../../../std/group-by.ts'
-import type { Application, Skipped } from '../../model/application.ts'
-import { kindOf, titleOf } from '../../model/identity.ts'
+import type { Application, Skipped } from '../../model/applications/application.ts'
+import { kindOf, titleOf } from '../../model/objects/identity.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { IN_CLUSTER, type RenderedApplication } from '../gitops/tool.ts'
 import type { DiscoveredSource } from './declared.ts'

@@ -4,10 +4,10 @@
  */
 
 import { groupBy } from '../../../std/group-by.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { clean, join, parentOf, segmentsOf } from '../../model/paths.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { clean, join, parentOf, segmentsOf } from '../../model/files/paths.ts'
+import { kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { withReadListener } from '../../queries/reads.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import type { DeclaredObjects } from '../gitops/tool.ts'

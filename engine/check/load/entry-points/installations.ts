@@ -6,9 +6,9 @@
 
 import { evictableLazy, lazy } from '../../../std/cache.ts'
 import { isValuesRejection } from '../../findings/helm/helm-render.ts'
-import { type Finding, placeText } from '../../model/finding.ts'
-import { failsToBuild, type Guess, withGuesses } from '../../model/guess.ts'
-import { join } from '../../model/paths.ts'
+import { failsToBuild, type Guess, withGuesses } from '../../model/applications/guess.ts'
+import { join } from '../../model/files/paths.ts'
+import { type Finding, placeText } from '../../model/findings/finding.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { startOf } from '../files/positions.ts'
 import type { RenderedApplication } from '../gitops/tool.ts'

@@ -1,13 +1,13 @@
 /**
  * Renders an entry point, in full or as an outline. An outline follows all Flux and Argo CD objects, but defers the charts and
- * kustomizations that hold none: it reads their text and renders nothing. See `model/outline.ts`.
+ * kustomizations that hold none: it reads their text and renders nothing. See `model/files/outline.ts`.
  */
 
 import { distinctBy } from '../../../std/lists.ts'
 import { missingObjectRule } from '../../findings/cluster/missing-object.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Outline } from '../../model/outline.ts'
+import type { Outline } from '../../model/files/outline.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { addRead, newReads, observed } from '../../queries/reads.ts'
 import { type FluxReference, findDeclared, fluxObjectKey, referencedTitle, referencesAt } from '../flux/objects.ts'
 import type { RenderedGitOpsObject } from '../gitops/tool.ts'

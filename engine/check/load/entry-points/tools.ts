@@ -1,5 +1,5 @@
 /** Finds the GitOps tool, Flux or Argo CD, that acts on a manifest. */
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { ARGO_CD } from '../argocd/argocd.ts'
 import { FLUX } from '../flux/flux.ts'
 import type { GitOpsTool } from '../gitops/tool.ts'

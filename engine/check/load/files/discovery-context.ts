@@ -1,12 +1,12 @@
 /** Defines the options and the shared state of discovery, which is the search for applications in the user's files. */
 
-import type { Config, SourceConfig } from '../../model/config.ts'
-import type { ReleaseOwner } from '../../model/delivery.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Outlining } from '../../model/outline.ts'
-import type { CreatedObject } from '../../model/pipeline.ts'
-import type { SetFlag } from '../../model/set-flags.ts'
+import type { Config, SourceConfig } from '../../model/applications/config.ts'
+import type { ReleaseOwner } from '../../model/applications/delivery.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { Outlining } from '../../model/files/outline.ts'
+import type { CreatedObject } from '../../model/files/pipeline.ts'
+import type { SetFlag } from '../../model/files/set-flags.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { KustomizationReference } from './kustomize-references.ts'
 
 /** What the input says about the release of a chart. */

@@ -2,9 +2,9 @@
 import { isObject } from '../../../std/json-value.ts'
 import { statusIgnoredRule } from '../../findings/manifests/status-ignored.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Finding } from '../../model/finding.ts'
-import { locationOfKey } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { locationOfKey } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { isDumped } from './dumps.ts'
 
 /** The status of most Services is `{loadBalancer: {}}`, which says nothing. */

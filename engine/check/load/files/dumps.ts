@@ -14,8 +14,8 @@ import {
   withJsonAtPath,
 } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import { asWritten } from '../../model/as-written.ts'
-import { ownerReferencesOf, writtenAnnotation, writtenMetadata } from '../../model/metadata.ts'
+import { asWritten } from '../../model/objects/as-written.ts'
+import { ownerReferencesOf, writtenAnnotation, writtenMetadata } from '../../model/objects/metadata.ts'
 import { writtenNamespace } from './links.ts'
 
 /** Whether the object was read from a cluster. `kubectl create --dry-run` writes a null creationTimestamp, which does not count. */

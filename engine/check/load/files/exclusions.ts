@@ -1,7 +1,7 @@
 /** Decides which paths discovery leaves out: those that match `--exclude`, the Config's `exclude` or a .gitignore file. */
 import ignore, { type Ignore } from 'ignore'
-import type { FileTree } from '../../model/file-tree.ts'
-import { join, parentOf, relative } from '../../model/paths.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { join, parentOf, relative } from '../../model/files/paths.ts'
 import { fileText } from './text.ts'
 
 /** Patterns in .gitignore syntax, and the real path of the folder (`base`) that they are relative to. */

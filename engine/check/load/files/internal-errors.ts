@@ -1,7 +1,7 @@
 /** Turns a bug in kubefold's Helm or kustomize into a finding about one source, so that the report on the others is not lost. */
 import { createFinding } from '../../findings/rule.ts'
 import { internalErrorRule } from '../../findings/sources/internal-error.ts'
-import { failedLoad, type SourceLoadResult } from '../../model/application.ts'
+import { failedLoad, type SourceLoadResult } from '../../model/applications/application.ts'
 import { startOf } from './positions.ts'
 
 /** Other exceptions are deliberate, such as an exceeded limit, and their callers handle them. */

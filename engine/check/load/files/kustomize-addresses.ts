@@ -4,7 +4,7 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/git/repospec.go
  * Left out: `file://` repositories, and the parameters `submodules` and `timeout`.
  */
-import type { RemoteSource } from '../../model/remote-source.ts'
+import type { RemoteSource } from '../../model/files/remote-source.ts'
 
 export interface RemoteAddress {
   readonly source: RemoteSource

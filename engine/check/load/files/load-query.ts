@@ -2,8 +2,8 @@
  * Defines a step of loading, such as the render of a chart, as a query: a function whose result is reused while its key and all that it
  * has read are the same. The key always includes the flags and the Config, so none of them can be overlooked.
  */
-import type { FileTree } from '../../model/file-tree.ts'
-import type { QueryInputs } from '../../model/query-store.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { QueryInputs } from '../../model/files/query-store.ts'
 import { ask, type Query } from '../../queries/store.ts'
 import type { DiscoveryContext } from './discovery-context.ts'
 import { referenceFinder } from './kustomize-references.ts'

@@ -4,8 +4,8 @@
  */
 import { unique } from '../../../std/lists.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
-import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { baseName, join } from '../../model/paths.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import { baseName, join } from '../../model/files/paths.ts'
 import { fileText } from './text.ts'
 
 const COMMAND_FOLDERS = ['.', 'scripts', 'script', 'hack', '.github/workflows']

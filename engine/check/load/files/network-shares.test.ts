@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type FileTree, memoryFiles } from '../../model/file-tree.ts'
+import { type FileTree, memoryFiles } from '../../model/files/file-tree.ts'
 import { restrictedFiles } from './read-gate.ts'
 
 /** The paths that reach a Windows disk when the gate is asked about `path`. */

@@ -2,7 +2,7 @@
  * Keeps a checked file from making Windows connect to a host. Merely resolving `//host/share` logs the user in there, so such a path is
  * recognised by its text.
  */
-import type { FileTree } from '../../model/file-tree.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
 
 /**
  * Captures the host and the share. Either slash separates them, `\??\` starts a device path, and `..` can move a segment that starts

@@ -5,9 +5,9 @@ import type { Client, FileContent } from '../../../kubectl/client.ts'
 import { drawForSeed } from '../../../std/draw.ts'
 import { isWithin } from '../../../std/paths.ts'
 import { minutes } from '../../../std/time.ts'
-import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { join, relative } from '../../model/paths.ts'
-import { isRemotePath } from '../../model/remote-source.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import { join, relative } from '../../model/files/paths.ts'
+import { isRemotePath } from '../../model/files/remote-source.ts'
 import { decodeText } from './text.ts'
 
 /** 2026-01-01T00:00:00Z, so that templates that call `now` render the same in every run. */

@@ -2,12 +2,12 @@
 
 import { groupBy } from '../../../std/group-by.ts'
 import { isWithin } from '../../../std/paths.ts'
-import type { Application } from '../../model/application.ts'
-import type { DeploymentEvidence } from '../../model/deployment-evidence.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Place } from '../../model/finding.ts'
-import { parentOf } from '../../model/paths.ts'
-import type { SourceCommand } from '../../model/pipeline.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { parentOf } from '../../model/files/paths.ts'
+import type { SourceCommand } from '../../model/files/pipeline.ts'
+import type { DeploymentEvidence } from '../../model/findings/deployment-evidence.ts'
+import type { Place } from '../../model/findings/finding.ts'
 import { referenceFinder } from './kustomize-references.ts'
 
 export type NamedSource = Pick<Application, 'type' | 'path' | 'manifests' | 'findings' | 'copiedFromOthers'>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { placeText } from '../../model/finding.ts'
-import { fieldPath } from '../../model/manifest.ts'
+import { placeText } from '../../model/findings/finding.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 import { mapping, object } from '../fixtures.ts'
 import { follow, pathStepsOf, placeInText, placeOfTexts, startOf, withPlaces } from './positions.ts'
 

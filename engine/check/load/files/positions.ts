@@ -1,9 +1,9 @@
 /** Finds the best-matching line for a field in text that cannot be parsed as the object itself, such as a patch. */
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
-import type { SourceLoadResult } from '../../model/application.ts'
-import type { Place } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import type { SourceLoadResult } from '../../model/applications/application.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 
 /** A step into an object: a key, or a list item with its index and its `name`. */
 export type PathStep = string | { readonly index: number; readonly name: JsonValue | undefined }

@@ -6,9 +6,9 @@
 
 import { optimizationsEnabled } from '../../../std/cache.ts'
 import { isWithin } from '../../../std/paths.ts'
-import type { Config } from '../../model/config.ts'
-import { type FileTree, isFile, isFolder } from '../../model/file-tree.ts'
-import { baseName, clean, join, parentOf, segmentsOf } from '../../model/paths.ts'
+import type { Config } from '../../model/applications/config.ts'
+import { type FileTree, isFile, isFolder } from '../../model/files/file-tree.ts'
+import { baseName, clean, join, parentOf, segmentsOf } from '../../model/files/paths.ts'
 import { realPathWithinShares } from './network-shares.ts'
 import { isChart, kustomizationFile, owningChart } from './source-folders.ts'
 import { fileText } from './text.ts'

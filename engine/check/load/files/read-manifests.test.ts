@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { findingText, placeText } from '../../model/finding.ts'
-import { fieldPath } from '../../model/manifest.ts'
+import { findingText, placeText } from '../../model/findings/finding.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 import { readManifests } from './read-manifests.ts'
 
 const summary = (text: string, file = 'f'): readonly string[] => {

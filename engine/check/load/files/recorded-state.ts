@@ -2,9 +2,9 @@
  * Finds Flux and Argo CD objects in a saved output of `kubectl get` that nothing deploys. Such a file may only record a past state, so it
  * is a guess that its objects still apply, and an error in it is lowered to a warning.
  */
-import type { Application } from '../../model/application.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { withGuesses } from '../../model/guess.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { withGuesses } from '../../model/applications/guess.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
 import { isDumped } from './dumps.ts'
 import { readManifests } from './read-manifests.ts'
 import { fileText } from './text.ts'

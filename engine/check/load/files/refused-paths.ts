@@ -2,9 +2,9 @@
 
 import { createFinding } from '../../findings/rule.ts'
 import { pathNotAllowedRule } from '../../findings/sources/path-not-allowed.ts'
-import { failedLoad, type SourceLoadResult } from '../../model/application.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Finding, Place } from '../../model/finding.ts'
+import { failedLoad, type SourceLoadResult } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { Finding, Place } from '../../model/findings/finding.ts'
 
 export const refusedPath = (place: Place, path: string, refusal: string): Finding =>
   createFinding(pathNotAllowedRule, { place }, { type: 'refused-path', path, refusal })

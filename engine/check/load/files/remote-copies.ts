@@ -9,9 +9,9 @@ import { createFinding } from '../../findings/rule.ts'
 import { fetchFailedRule } from '../../findings/sources/fetch-failed.ts'
 import { notFetchedRule } from '../../findings/sources/not-fetched.ts'
 import { sourceNotFoundRule } from '../../findings/sources/source-not-found.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Finding, Place } from '../../model/finding.ts'
-import type { RemoteSource } from '../../model/remote-source.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { RemoteSource } from '../../model/files/remote-source.ts'
+import type { Finding, Place } from '../../model/findings/finding.ts'
 
 /** The path of the copy, or a finding at `place`. `subject` is what needs the source, such as `HelmRelease shop/web`. */
 export function locateRemote(files: FileTree, source: RemoteSource, place: Place, subject: string): string | Finding {

@@ -7,10 +7,10 @@
  */
 
 import { isWithin } from '../../../std/paths.ts'
-import type { SourceLoadResult } from '../../model/application.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Place } from '../../model/finding.ts'
-import { isRemotePath, type RemoteSource } from '../../model/remote-source.ts'
+import type { SourceLoadResult } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { isRemotePath, type RemoteSource } from '../../model/files/remote-source.ts'
+import type { Place } from '../../model/findings/finding.ts'
 import { withPlaces } from './positions.ts'
 
 export function downloadedCopyOf(files: FileTree, source: RemoteSource): string | undefined {

@@ -1,6 +1,6 @@
 /** Recognises the folders that hold a kustomization or a Helm chart. */
-import { type FileTree, isFile } from '../../model/file-tree.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { type FileTree, isFile } from '../../model/files/file-tree.ts'
+import { baseName, join, parentOf } from '../../model/files/paths.ts'
 import { fileText } from './text.ts'
 
 /** On a file system that ignores case, `chart.yaml` may be an ordinary manifest. Unlike a Chart.yaml, that has a `kind`. */

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { PLACE } from '../../model/fixtures.ts'
 import { uninitializedSubmoduleFinding } from './submodules.ts'
 

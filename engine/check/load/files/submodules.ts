@@ -2,9 +2,9 @@
 import { isWithin } from '../../../std/paths.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { pathNotAllowedRule } from '../../findings/sources/path-not-allowed.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import type { Finding, Place } from '../../model/finding.ts'
-import { join, relative } from '../../model/paths.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { join, relative } from '../../model/files/paths.ts'
+import type { Finding, Place } from '../../model/findings/finding.ts'
 import { toPlatformPath, workTreeOf } from './read-gate.ts'
 import { fileText } from './text.ts'
 

@@ -2,7 +2,7 @@
 
 import { strFromU8 } from 'fflate'
 import { memoize } from '../../../std/cache.ts'
-import { type FileTree, isFile, type ReadPurpose } from '../../model/file-tree.ts'
+import { type FileTree, isFile, type ReadPurpose } from '../../model/files/file-tree.ts'
 
 function decodeUtf16(bytes: Uint8Array, { isLittleEndian }: { readonly isLittleEndian: boolean }): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)

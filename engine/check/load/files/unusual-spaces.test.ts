@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { placeText } from '../../model/finding.ts'
+import { placeText } from '../../model/findings/finding.ts'
 import { readManifests } from './read-manifests.ts'
 import { readWithOrdinarySpaces } from './unusual-spaces.ts'
 

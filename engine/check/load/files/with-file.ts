@@ -1,6 +1,6 @@
 /** Lays a file that exists only in memory over a `FileTree`. */
 import { strToU8 } from 'fflate'
-import type { FileTree } from '../../model/file-tree.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
 
 /** The same tree with one file added or replaced. */
 export function withFile(files: FileTree, path: string, text: string): FileTree {

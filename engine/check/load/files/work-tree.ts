@@ -1,6 +1,6 @@
 /** Finds the root of the git work tree that a folder is in. For `shop/deploy/web`, that is `shop` if `shop/.git` exists. */
-import type { FileTree } from '../../model/file-tree.ts'
-import { join, parentOf } from '../../model/paths.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { join, parentOf } from '../../model/files/paths.ts'
 
 /** @param isOutermost Whether the search ends at a folder. By default, it goes up to the root of the file system. */
 export function workTreeRootOf(

@@ -2,8 +2,8 @@
 
 import { explainYaml, YAML_FIXES } from '../../../std/yaml/explain.ts'
 import { parseYaml, splitYaml } from '../../../std/yaml.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { fileText } from './text.ts'
 
 /** Moves the finding to the first syntax error of its file, and adds the fix. */

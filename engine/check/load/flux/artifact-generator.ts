@@ -4,7 +4,7 @@
  * Left out: artifacts that combine several sources, or that rearrange or merge files.
  */
 import { jsonListAt } from '../../../std/json-value.ts'
-import { segmentsOf } from '../../model/paths.ts'
+import { segmentsOf } from '../../model/files/paths.ts'
 import type { RenderScope } from '../gitops/tool.ts'
 import { type FluxReference, optionalTextAt, referencesAt } from './objects.ts'
 

@@ -7,10 +7,10 @@
 import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { isWithin } from '../../../std/paths.ts'
 import type { ArtifactOmission } from '../../findings/gitops/flux-build.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
-import { baseName, join, parentOf, relative, segmentsOf } from '../../model/paths.ts'
-import { isRemotePath } from '../../model/remote-source.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { baseName, join, parentOf, relative, segmentsOf } from '../../model/files/paths.ts'
+import { isRemotePath } from '../../model/files/remote-source.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { fileText } from '../files/text.ts'
 import {
   DEFAULT_IGNORE_PATTERNS,

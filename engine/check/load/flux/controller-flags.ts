@@ -1,9 +1,9 @@
 /** Reads the settings of the installed Flux controllers from the objects that install them. */
 
 import { jsonListAt } from '../../../std/json-value.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import { nameOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { nameOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { incrementalFilter } from '../gitops/incremental-scan.ts'
 import type { GitOpsObject, RenderScope } from '../gitops/tool.ts'
 import { toolVersion } from '../gitops/tool-version.ts'

@@ -1,7 +1,7 @@
 /** The ConfigMaps and Secrets from which Flux reads variables and values, and what it makes of their content. */
 
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { chartAt, manifest, yaml } from '../fixtures.ts'
 import { applicationOf, causesIn, helmRelease, kustomization, loadFluxCluster } from '../gitops/fixtures.ts'
 import '../../../parts/index.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { placeText } from '../../model/finding.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { placeText } from '../../model/findings/finding.ts'
 import { loadSources } from '../discovery/discover.ts'
 import { configMap, deployment, titlesOf } from '../discovery/fixtures.ts'
 

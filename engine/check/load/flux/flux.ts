@@ -21,7 +21,7 @@
  */
 import { memoizeWithDependency } from '../../../std/cache.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { GitOpsTool } from '../gitops/tool.ts'
 import { toolVersion } from '../gitops/tool-version.ts'
 import { substitutionMode } from './controller-flags.ts'

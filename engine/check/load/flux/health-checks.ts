@@ -10,9 +10,9 @@
 
 import { similarName } from '../../../std/similar-name.ts'
 import type { IntendedFluxObject } from '../../findings/gitops/intended-object.ts'
-import type { Finding } from '../../model/finding.ts'
-import { locationIn, nameOf, namespaceOf, pathText } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { locationIn, nameOf, namespaceOf, pathText } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { withObject } from '../files/positions.ts'
 import {
   FLUX_SYSTEM,

@@ -3,7 +3,7 @@
  *
  * Upstream: github.com/fluxcd/helm-controller (CHANGELOG.md, internal/features)
  */
-import type { Assumption } from '../../model/assumption.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import type { GitOpsObject, RenderScope } from '../gitops/tool.ts'
 import { toolVersion } from '../gitops/tool-version.ts'
 import { fluxFeatureGate } from './controller-flags.ts'

@@ -1,6 +1,6 @@
 /** What Flux adds to, patches in and leaves out of the objects of a chart, a FluxInstance and a ResourceSet. */
 import { expect, test } from 'vitest'
-import { nameOf, titleOf } from '../../model/identity.ts'
+import { nameOf, titleOf } from '../../model/objects/identity.ts'
 import { chartAt, yaml } from '../fixtures.ts'
 import {
   applicationOf,

@@ -6,8 +6,8 @@
  */
 import { type JsonObject, jsonAtPath, jsonTextAt } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
-import { kindOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { kindOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { lazyManifest } from '../files/positions.ts'
 import type { GitOpsObject, RenderedApplication, RenderScope } from '../gitops/tool.ts'
 import { toolVersion } from '../gitops/tool-version.ts'

@@ -7,8 +7,8 @@
  */
 import { pathNotFoundRule } from '../../findings/gitops/path-not-found.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { isFolder } from '../../model/file-tree.ts'
-import { locationIn } from '../../model/identity.ts'
+import { isFolder } from '../../model/files/file-tree.ts'
+import { locationIn } from '../../model/objects/identity.ts'
 import { lazyManifest } from '../files/positions.ts'
 import { pathInSource } from '../gitops/repository.ts'
 import type { GitOpsObject, RenderedApplication, RenderScope } from '../gitops/tool.ts'

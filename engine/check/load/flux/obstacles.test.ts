@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { withExistingPrerequisites } from '../../changes/select/existing-prerequisites.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { loadSources } from '../discovery/discover.ts'
 
 const object = (apiVersion, kind, name, fields = {}, namespace = 'flux-system') =>

@@ -1,7 +1,7 @@
 /** Collects what keeps a Kustomization that builds from being applied or from becoming ready. */
 
-import type { Finding } from '../../model/finding.ts'
-import { locationIn, namespaceOf } from '../../model/identity.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { locationIn, namespaceOf } from '../../model/objects/identity.ts'
 import type { RenderedGitOpsObject, RenderScope } from '../gitops/tool.ts'
 import { isAppliedByFlux } from './apply-steps.ts'
 import { kustomizeControllerFlag } from './controller-flags.ts'

@@ -5,9 +5,9 @@
  */
 
 import { jsonTextAt } from '../../../std/json-value.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { join } from '../../model/paths.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { namesBelow } from './artifact.ts'
 import { chartYamlIn } from './chart-version.ts'
 import { optionalTextAt } from './objects.ts'

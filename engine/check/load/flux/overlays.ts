@@ -4,8 +4,8 @@
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
-import type { Place } from '../../model/finding.ts'
-import type { FieldPath } from '../../model/identity.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
 import type { GitOpsObject } from '../gitops/tool.ts'
 import type { Overlay } from '../kustomize/overlay.ts'
 

@@ -1,7 +1,7 @@
 /** What the rest of a cluster denies a Kustomization or a HelmRelease: Namespaces, CRDs, health checks and permissions. */
 
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { chartAt, manifest, yaml } from '../fixtures.ts'
 import { causesIn, fluxSource, helmRelease, kustomization, loadFluxCluster } from '../gitops/fixtures.ts'
 import '../../../parts/index.ts'

@@ -1,7 +1,7 @@
 /** The order that parents, `dependsOn`, `wait` and `healthChecks` impose on the Flux objects of a new cluster. */
 import { memoize } from '../../../std/cache.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
-import { kindOf } from '../../model/identity.ts'
+import { kindOf } from '../../model/objects/identity.ts'
 import type { GitOpsObject } from '../gitops/tool.ts'
 import {
   fluxObjectKey,

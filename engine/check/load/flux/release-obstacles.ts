@@ -1,7 +1,7 @@
 /** Finds what the rest of the cluster denies a HelmRelease: its Namespace, or the permissions of its ServiceAccount. */
 
 import { jsonAtPath } from '../../../std/json-value.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import type { RenderedGitOpsObject, RenderScope } from '../gitops/tool.ts'
 import { impersonationFindings } from './impersonation.ts'
 import { type FluxAppliedManifest, isReachedFromClusterRoot, optionalTextAt } from './objects.ts'

@@ -2,8 +2,8 @@
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { invalidResourceSetRule, type ResourceSetProblem } from '../../findings/gitops/invalid-resource-set.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Finding } from '../../model/finding.ts'
-import { type FieldPath, locationIn, pathText } from '../../model/identity.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { type FieldPath, locationIn, pathText } from '../../model/objects/identity.ts'
 import { type FluxAppliedManifest, isReachedFromClusterRoot } from './objects.ts'
 
 export function resourceSetFinding(

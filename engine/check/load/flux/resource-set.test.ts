@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { formatYaml } from '../../../std/yaml.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { loadSources } from '../discovery/discover.ts'
 
 const operatorObject = (kind, name, spec, labels = {}) => ({

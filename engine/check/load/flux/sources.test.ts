@@ -1,6 +1,6 @@
 /** How a Flux object finds its source, and which files the artifact of that source has. */
 import { expect, test } from 'vitest'
-import { nameOf } from '../../model/identity.ts'
+import { nameOf } from '../../model/objects/identity.ts'
 import { chartAt, manifest, yaml } from '../fixtures.ts'
 import {
   applicationOf,

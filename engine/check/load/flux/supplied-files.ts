@@ -1,9 +1,10 @@
 /** Doubts a build that lacks a file which another program may add before Flux reads the source. */
-import type { Doubt } from '../../model/doubt.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { titleOf } from '../../model/identity.ts'
-import { baseName } from '../../model/paths.ts'
-import { isRemotePath } from '../../model/remote-source.ts'
+
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { baseName } from '../../model/files/paths.ts'
+import { isRemotePath } from '../../model/files/remote-source.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import { referenceFinder } from '../files/kustomize-references.ts'
 import { startOf } from '../files/positions.ts'
 import type { GitOpsObject } from '../gitops/tool.ts'

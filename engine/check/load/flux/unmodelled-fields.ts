@@ -1,8 +1,8 @@
 /** Lists the fields of a Flux Kustomization that kubefold does not model, or models only in part, as assumptions. */
 import { jsonAtPath } from '../../../std/json-value.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { referencesAt } from './objects.ts'
 
 const UNMODELLED_KUSTOMIZATION_FIELDS = [

@@ -1,7 +1,7 @@
 /** The doubts about objects in which Flux substitutes a variable whose value is encrypted or not in the input. */
 import { groupBy } from '../../../std/group-by.ts'
 import { uniqueSorted } from '../../../std/lists.ts'
-import type { Doubt } from '../../model/doubt.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
 import type { FluxAppliedManifest } from './objects.ts'
 
 /** One doubt for all the manifests, or none. */

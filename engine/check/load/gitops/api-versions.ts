@@ -5,9 +5,9 @@
  * `--api-versions` and from the real cluster.
  */
 import { jsonAtPath, jsonListAt } from '../../../std/json-value.ts'
-import { isBuiltIn, kindOf } from '../../model/identity.ts'
-import { isCustomResource } from '../../model/kinds.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { isBuiltIn, kindOf } from '../../model/objects/identity.ts'
+import { isCustomResource } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** A CRD declares APIs, and a custom resource shows that the cluster has its API. */
 export function apiVersionsOf(manifest: Manifest): readonly string[] {

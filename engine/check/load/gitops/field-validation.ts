@@ -1,10 +1,10 @@
 /** Whether the tool that deploys an application lets the API server drop unknown fields, instead of failing. */
 
 import { jsonAtPath, jsonListAt } from '../../../std/json-value.ts'
-import { syncOptionsOn } from '../../model/argocd-apply.ts'
-import { builtInKindOf, groupOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { UnknownFieldPolicy } from '../../model/unknown-fields.ts'
+import { syncOptionsOn } from '../../model/objects/argocd-apply.ts'
+import { builtInKindOf, groupOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { UnknownFieldPolicy } from '../../model/objects/unknown-fields.ts'
 
 const NOT_DECODED_BY_FLUX = ['Role', 'ClusterRole', 'CustomResourceDefinition', 'APIService']
 

@@ -1,8 +1,8 @@
 /** Small Flux and Argo CD repositories for tests, and short texts for what loading them gives. Fields are written as for `mapping`. */
-import type { Application } from '../../model/application.ts'
-import type { DeliveryStep } from '../../model/delivery.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { nameOf } from '../../model/identity.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { DeliveryStep } from '../../model/applications/delivery.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { nameOf } from '../../model/objects/identity.ts'
 import { loadSources } from '../discovery/discover.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 import { mapping, yaml } from '../fixtures.ts'

@@ -3,7 +3,7 @@
  * ever appended, so each search reads only the objects that are new since the last one.
  */
 import { weakCache } from '../../../std/cache.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** Returns a function that gives the results of `read` other than undefined, in the order of the list. */
 export function incrementalScan<Found>(

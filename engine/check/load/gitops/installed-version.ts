@@ -8,13 +8,13 @@ import { lazyTable } from '../../../std/cache.ts'
 import { type JsonValue, jsonAtPath, jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { ARGO_CD_CHARTS } from '../../knowledge/argocd-charts.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import {
   type GitOpsToolName,
   KNOWN_GITOPS_TOOLS,
   type MinorVersion,
   minorVersionIn,
-} from '../../model/gitops-version.ts'
-import type { Manifest } from '../../model/manifest.ts'
+} from '../../model/versions/gitops-version.ts'
 import type { KustomizationReference } from '../files/kustomize-references.ts'
 import { incrementalScan } from './incremental-scan.ts'
 

@@ -7,10 +7,10 @@
 import { memoize } from '../../../std/cache.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { pathNotFoundRule } from '../../findings/gitops/path-not-found.ts'
-import { isFolder } from '../../model/file-tree.ts'
-import type { Finding, Place } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { baseName, clean, join } from '../../model/paths.ts'
+import { isFolder } from '../../model/files/file-tree.ts'
+import { baseName, clean, join } from '../../model/files/paths.ts'
+import type { Finding, Place } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { RenderScope } from './tool.ts'
 
 /** `github.com/acme/deploy` for every spelling of that repository's URL. */

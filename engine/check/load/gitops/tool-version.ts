@@ -1,14 +1,14 @@
 /** Decides which version of Flux or Argo CD a cluster runs: the one that the repository installs, or else the Config's, or else the newest. */
 
-import type { Assumption } from '../../model/assumption.ts'
-import type { Config } from '../../model/config.ts'
-import type { Place } from '../../model/finding.ts'
+import type { Config } from '../../model/applications/config.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import {
   compareMinorVersions,
   type GitOpsToolName,
   KNOWN_GITOPS_TOOLS,
   type MinorVersion,
-} from '../../model/gitops-version.ts'
+} from '../../model/versions/gitops-version.ts'
 import { installedVersions, referencedVersions } from './installed-version.ts'
 import type { GitOpsObject, RenderScope } from './tool.ts'
 

@@ -9,12 +9,12 @@
  * a doubt, which the children inherit. `tests/gitops/` replays recordings of the real controllers against both tools.
  */
 
-import type { Application, Skipped } from '../../model/application.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { GitOpsToolName, MinorVersion } from '../../model/gitops-version.ts'
-import type { Guess } from '../../model/guess.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { UnfollowedPath } from '../../model/unfollowed-path.ts'
+import type { Application, Skipped } from '../../model/applications/application.ts'
+import type { Guess } from '../../model/applications/guess.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { UnfollowedPath } from '../../model/findings/unfollowed-path.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { GitOpsToolName, MinorVersion } from '../../model/versions/gitops-version.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 
 /** An object that makes a tool deploy something: a Flux Kustomization or HelmRelease, an Argo CD Application or ApplicationSet. */

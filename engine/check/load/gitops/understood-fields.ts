@@ -4,8 +4,8 @@
  */
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import { type FieldPath, kindOf, pathText, titleOf } from '../../model/identity.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import { type FieldPath, kindOf, pathText, titleOf } from '../../model/objects/identity.ts'
 import type { GitOpsObject } from './tool.ts'
 
 /** `all` includes everything below the field. For a list, nested fields are those of its items. */

@@ -4,9 +4,9 @@
  */
 import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
 import { causeUnder } from '../../findings/rule.ts'
-import type { Application } from '../../model/application.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 
 function rejectsUnknownField(finding: Finding): boolean {
   const cause = causeUnder(invalidManifestRule, finding)

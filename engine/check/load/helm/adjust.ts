@@ -4,9 +4,9 @@
  */
 import { boundedCache } from '../../../std/cache.ts'
 import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
-import type { SourceLoadResult } from '../../model/application.ts'
-import type { RenderedRelease } from '../../model/helm-revision.ts'
-import type { ChartRenderer } from '../../model/values-renderer.ts'
+import type { SourceLoadResult } from '../../model/applications/application.ts'
+import type { RenderedRelease } from '../../model/applications/helm-revision.ts'
+import type { ChartRenderer } from '../../model/applications/values-renderer.ts'
 import { objectLinkKey } from '../files/links.ts'
 import { withObject } from '../files/positions.ts'
 

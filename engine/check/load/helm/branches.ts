@@ -6,8 +6,8 @@ import { type Chart, isLibrary } from '../../../helm/chart/chart.ts'
 import { isTemplateError, recovering } from '../../../lang/go-template/errors.ts'
 import { type Control, type Definition, type Node, parseDefinitions } from '../../../lang/go-template/parser.ts'
 import { lazy } from '../../../std/cache.ts'
-import type { Place } from '../../model/finding.ts'
-import type { Branch } from '../../model/values-renderer.ts'
+import type { Branch } from '../../model/applications/values-renderer.ts'
+import type { Place } from '../../model/findings/finding.ts'
 import { type ChartOrigin, fileAt, placeOfArchived } from '../charts/helm-findings.ts'
 
 export interface BranchTable {

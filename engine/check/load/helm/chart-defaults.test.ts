@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { webRepository } from '../charts/fixtures.ts'
 import { deployment } from '../discovery/fixtures.ts'
 import { withDefaultsOnly } from './chart-defaults.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { placeText } from '../../model/finding.ts'
-import { NO_OVERRIDES } from '../../model/values-candidate.ts'
+import { placeText } from '../../model/findings/finding.ts'
+import { NO_OVERRIDES } from '../../model/findings/values-candidate.ts'
 import { configMap, load, type Repository, titlesOf } from '../discovery/fixtures.ts'
 
 const head = (name: string, more = '') => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n${more}`

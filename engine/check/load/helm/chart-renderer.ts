@@ -14,10 +14,15 @@ import type { BranchObserver } from '../../../lang/go-template/execute.ts'
 import type { Value, ValueMap } from '../../../lang/go-template/values.ts'
 import { lazy } from '../../../std/cache.ts'
 import type { JsonValue } from '../../../std/json-value.ts'
-import { failedLoad, type SourceLoadResult } from '../../model/application.ts'
-import { FIRST_REVISION, type RenderState } from '../../model/helm-revision.ts'
-import { type Candidate, templateNameOf, type ValueOverride, type ValuePath } from '../../model/values-candidate.ts'
-import type { ChartRenderer, RenderedCandidate } from '../../model/values-renderer.ts'
+import { failedLoad, type SourceLoadResult } from '../../model/applications/application.ts'
+import { FIRST_REVISION, type RenderState } from '../../model/applications/helm-revision.ts'
+import type { ChartRenderer, RenderedCandidate } from '../../model/applications/values-renderer.ts'
+import {
+  type Candidate,
+  templateNameOf,
+  type ValueOverride,
+  type ValuePath,
+} from '../../model/findings/values-candidate.ts'
 import { newRenderState } from '../charts/helm-environment.ts'
 import type { ChartOrigin } from '../charts/helm-findings.ts'
 import { placeOfNearest } from '../charts/value-positions.ts'

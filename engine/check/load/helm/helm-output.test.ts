@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/extras.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { loadChart } from './helm.ts'
 
 const object = (name) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  key: a\n`

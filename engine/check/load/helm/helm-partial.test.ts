@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { chartYaml, inFolder, webRepository, withDependencies } from '../charts/fixtures.ts'
 import { configMap } from '../discovery/fixtures.ts'
 import { loadChart } from './helm.ts'

@@ -9,8 +9,8 @@
  */
 import { memoizeWithDependency } from '../../../std/cache.ts'
 import { isList, isMap, jsonEquals } from '../../../std/json-value.ts'
-import type { Place } from '../../model/finding.ts'
-import { KEY_OF_FIELD, type Manifest, PRINTER_OF_FIELD } from '../../model/manifest.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import { KEY_OF_FIELD, type Manifest, PRINTER_OF_FIELD } from '../../model/objects/manifest.ts'
 import { fileAt, subchartsIn } from '../charts/helm-findings.ts'
 import {
   type LocatedValue,

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { packChart } from '../../../helm/archive.ts'
 import { loadChart } from '../../../helm/chart/chart.ts'
 import { bytesIn } from '../../../std/ustar.ts'
-import { placeText } from '../../model/finding.ts'
-import { fieldPath } from '../../model/manifest.ts'
+import { placeText } from '../../model/findings/finding.ts'
+import { fieldPath } from '../../model/objects/manifest.ts'
 import { configMap, deployment, findingsOf, layoutOf, load, type Repository } from '../discovery/fixtures.ts'
 
 const head = (name: string, more = ''): string => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n${more}`

@@ -11,19 +11,19 @@ import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
 import { evictableLazy, lazy } from '../../../std/cache.ts'
 import { helmRenderRule } from '../../findings/helm/helm-render.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { failedLoad, type SourceLoadResult } from '../../model/application.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import type { Release, ValuesLayer, ValuesReport } from '../../model/helm-release.ts'
+import { failedLoad, type SourceLoadResult } from '../../model/applications/application.ts'
+import type { Release, ValuesLayer, ValuesReport } from '../../model/applications/helm-release.ts'
 import {
   FIRST_REVISION,
   ownVersionsOf,
   type RenderedRelease,
   type Revision,
   withNextVersion,
-} from '../../model/helm-revision.ts'
-import { join } from '../../model/paths.ts'
-import { isRemotePath } from '../../model/remote-source.ts'
-import type { ChartInput } from '../../model/secrets.ts'
+} from '../../model/applications/helm-revision.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
+import { isRemotePath } from '../../model/files/remote-source.ts'
+import type { ChartInput } from '../../model/objects/secrets.ts'
 import { cachedChart, type ParsedChart } from '../charts/chart-cache.ts'
 import { newRenderState } from '../charts/helm-environment.ts'
 import { type ChartOrigin, helmErrorFinding } from '../charts/helm-findings.ts'

@@ -5,11 +5,11 @@
  * `values.yaml`. The guess is `default`, unless all workloads of a Helmfile's chart name one namespace.
  */
 import { unique } from '../../../std/lists.ts'
-import type { Guess } from '../../model/guess.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
-import { join } from '../../model/paths.ts'
+import type { Guess } from '../../model/applications/guess.ts'
+import { join } from '../../model/files/paths.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import { startOf } from '../files/positions.ts'
 
 /** The namespace that the chart's workloads name, if that is one. Its other objects are most likely installed beside them. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withoutOptimizations } from '../../../std/cache.ts'
-import { NO_OVERRIDES } from '../../model/values-candidate.ts'
+import { NO_OVERRIDES } from '../../model/findings/values-candidate.ts'
 import { configMap, load } from '../discovery/fixtures.ts'
 
 /** Each way in which the output of a template can depend on values, or on the templates that ran before it. */

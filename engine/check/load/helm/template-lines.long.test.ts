@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../../../parts/extras.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { placeText } from '../../model/finding.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { placeText } from '../../model/findings/finding.ts'
 import { loadChart } from './helm.ts'
 
 const chartYaml = (name) => `apiVersion: v2\nname: ${name}\nversion: 1.0.0`

@@ -6,9 +6,9 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
-import { kindOf, nameOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { kindOf, nameOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { isReleaseName } from '../helm/release-name.ts'
 import { scalarFieldsIn } from '../prepare/stand-in-guesses.ts'
 

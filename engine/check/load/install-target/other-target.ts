@@ -1,8 +1,8 @@
 /** Gives an application as it would be loaded with `--namespace shop` or `--release prod`, in place of what kubefold has guessed. */
 
-import type { Application, InstallTarget } from '../../model/application.ts'
-import type { DeliveryTool } from '../../model/delivery.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application, InstallTarget } from '../../model/applications/application.ts'
+import type { DeliveryTool } from '../../model/applications/delivery.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { writtenNamespace } from '../files/links.ts'
 import { withObject } from '../files/positions.ts'
 import { namespaceSetter } from '../prepare/prepare.ts'

@@ -8,7 +8,7 @@
 import { matchesSelector } from '../../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../../api/types.generated.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
 
 const peersIn = (index: ManifestIndex): readonly NetworkPolicyPeer[] =>
   index

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { loadKustomization } from './kustomize.ts'
 
 const CIPHERTEXT = '"ENC[AES256_GCM,data:eA==,type:str]"'

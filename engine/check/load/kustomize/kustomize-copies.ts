@@ -1,8 +1,8 @@
 /** Gives a kustomize build the local copies of its remote parts. */
 import type { Client } from '../../../kubectl/client.ts'
 import type { LocalCopies } from '../../../kubectl/kustomize/loader.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { isRemotePath } from '../../model/remote-source.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { isRemotePath } from '../../model/files/remote-source.ts'
 import { chartSourceOf, type KustomizationReference } from '../files/kustomize-references.ts'
 import { offlineClient } from '../files/offline-client.ts'
 import { confinedTo, downloadedCopyOf, downloadOf } from '../files/remote-parts.ts'

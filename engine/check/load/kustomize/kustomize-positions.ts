@@ -7,11 +7,11 @@
 import type { Resource, Revision } from '../../../kubectl/kustomize/resource.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import { type FileTree, isFile } from '../../model/file-tree.ts'
-import type { Place } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
-import { join, parentOf } from '../../model/paths.ts'
+import { type FileTree, isFile } from '../../model/files/file-tree.ts'
+import { join, parentOf } from '../../model/files/paths.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import { objectLinkKey } from '../files/links.ts'
 import {
   follow,

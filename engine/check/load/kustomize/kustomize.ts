@@ -7,9 +7,9 @@
 
 import { isKubectlError, messageOf } from '../../../kubectl/errors.ts'
 import { noticeQuotedIn } from '../../../std/notice.ts'
-import { failedLoad, type SourceLoadResult } from '../../model/application.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { FileTree } from '../../model/file-tree.ts'
+import { failedLoad, type SourceLoadResult } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import { catchInternalErrors } from '../files/internal-errors.ts'
 import { type KustomizationReference, RESOURCE_FIELDS } from '../files/kustomize-references.ts'
 import { offlineClient } from '../files/offline-client.ts'

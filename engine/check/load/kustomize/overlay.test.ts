@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
-import { placeText } from '../../model/finding.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { placeText } from '../../model/findings/finding.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { loadOverlay } from './overlay.ts'
 import '../../../parts/extras.ts'

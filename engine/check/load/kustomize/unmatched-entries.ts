@@ -14,9 +14,9 @@ import {
   type UnmatchedEntryCause,
   unmatchedKustomizeEntryRule,
 } from '../../findings/sources/unmatched-kustomize-entry.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
-import { baseName, clean, join, parentOf } from '../../model/paths.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { baseName, clean, join, parentOf } from '../../model/files/paths.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { placeOfTexts } from '../files/positions.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'

@@ -1,7 +1,7 @@
 /**
  * Decides by their text which charts and kustomizations can be deferred: read, but not rendered until it is known that the change
  * under `--base` affects them. An outline is a load that lists all applications, but lacks the objects of its deferred sources (see
- * `model/outline.ts`). Any doubt means that the source is rendered.
+ * `model/files/outline.ts`). Any doubt means that the source is rendered.
  *
  * A deferred source keeps two things in place of its objects. `texts` are searched for objects that it may define (`outlines.ts`).
  * `inputs` are compared between the two revisions, to tell whether it has changed.
@@ -9,10 +9,10 @@
 import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
 import { memoize } from '../../../std/cache.ts'
 import { stringifyJson } from '../../../std/int64.ts'
-import { type FileTree, isFile } from '../../model/file-tree.ts'
-import type { Release } from '../../model/helm-release.ts'
-import type { DeferredSource } from '../../model/outline.ts'
-import { join } from '../../model/paths.ts'
+import type { Release } from '../../model/applications/helm-release.ts'
+import { type FileTree, isFile } from '../../model/files/file-tree.ts'
+import type { DeferredSource } from '../../model/files/outline.ts'
+import { join } from '../../model/files/paths.ts'
 import type { ReadChart } from '../charts/chart-cache.ts'
 import { type KustomizationReference, mayHaveUnlistedReferences } from '../files/kustomize-references.ts'
 import { KUSTOMIZATION_FILES } from '../files/source-folders.ts'

@@ -1,7 +1,7 @@
-/** Tells what an outline may lack. See `model/outline.ts`. */
+/** Tells what an outline may lack. See `model/files/outline.ts`. */
 import { lazyTable, memoize } from '../../../std/cache.ts'
-import type { Application } from '../../model/application.ts'
-import type { DeferredSource, Outline } from '../../model/outline.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { DeferredSource, Outline } from '../../model/files/outline.ts'
 
 export const outlinesOf = (applications: readonly Application[]): readonly Outline[] => [
   ...new Set(applications.flatMap(({ outline }) => outline ?? [])),

@@ -1,6 +1,6 @@
-/** Loads a unit in full or as an outline. See `model/outline.ts`. */
-import type { DeferredSource, Outline } from '../../model/outline.ts'
-import type { QueryInputs } from '../../model/query-store.ts'
+/** Loads a unit in full or as an outline. See `model/files/outline.ts`. */
+import type { DeferredSource, Outline } from '../../model/files/outline.ts'
+import type { QueryInputs } from '../../model/files/query-store.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { load, loadQuery } from '../files/load-query.ts'
 

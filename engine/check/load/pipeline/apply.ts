@@ -1,5 +1,5 @@
 /** Records that a command sends the output of other commands, or the contents of files, to the cluster. */
-import type { Doubt } from '../../model/doubt.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
 import { objectsInText, recordObjects } from './created-objects.ts'
 import { sourceAt, withSubstitutedOutputs } from './outputs.ts'
 import { type Call, type Output, placeOf, textOutput } from './reading.ts'

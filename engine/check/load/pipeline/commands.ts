@@ -2,7 +2,7 @@
 
 import { nested } from '../../../shell/limits.ts'
 import { spend } from '../../../std/budget.ts'
-import { baseName } from '../../model/paths.ts'
+import { baseName } from '../../model/files/paths.ts'
 import { apply } from './apply.ts'
 import { flagValue, flagValues, parseArguments } from './arguments.ts'
 import { readHelm } from './helm.ts'

@@ -1,7 +1,7 @@
 /** The objects that a pipeline creates without a manifest in the repository: by `kubectl create`, or from a here-document. */
 import { spend } from '../../../std/budget.ts'
 import { jsonTextAt } from '../../../std/json-value.ts'
-import type { CreatedObject } from '../../model/pipeline.ts'
+import type { CreatedObject } from '../../model/files/pipeline.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { type Call, type Output, placeOf } from './reading.ts'
 import { knownName, withDefaults } from './unknowns.ts'

@@ -1,6 +1,6 @@
 /** A command is read once for each way that leads to it. This keeps only the readings that say something of their own. */
 import { groupBy } from '../../../std/group-by.ts'
-import type { SourceCommand } from '../../model/pipeline.ts'
+import type { SourceCommand } from '../../model/files/pipeline.ts'
 import type { Reading } from './reading.ts'
 
 /** What a reading knows of the settings of a command. */

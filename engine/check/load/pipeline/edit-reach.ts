@@ -1,5 +1,5 @@
 /** Works out which fields the script of `sed`, `perl` or `yq` can change. A script of any other form than these can change anything. */
-import { ONLY_IMAGES, type Reach } from '../../model/doubt.ts'
+import { ONLY_IMAGES, type Reach } from '../../model/findings/doubt.ts'
 import { replaceUnknowns } from './unknowns.ts'
 
 /** `s/PATTERN/REPLACEMENT/g`, with any delimiter, and perhaps after an address such as `/image:/`. */

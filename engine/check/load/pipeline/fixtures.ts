@@ -1,7 +1,7 @@
 /** A small repository for the tests of this folder, and its pipeline as lines of text. */
-import { type FileTree, memoryFiles } from '../../model/file-tree.ts'
-import type { Pipeline, SourceCommand } from '../../model/pipeline.ts'
-import { namedFlag } from '../../model/set-flags.ts'
+import { type FileTree, memoryFiles } from '../../model/files/file-tree.ts'
+import type { Pipeline, SourceCommand } from '../../model/files/pipeline.ts'
+import { namedFlag } from '../../model/files/set-flags.ts'
 import { readPipeline } from './read-pipeline.ts'
 
 type Contents = Readonly<Record<string, string>>

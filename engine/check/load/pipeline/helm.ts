@@ -2,8 +2,8 @@
 
 import { CHANGE_FLAGS, CHART_FLAGS, GLOBAL_FLAGS, OUTPUT_FLAG, RENDER_FLAGS, VALUE_FLAGS } from '../../../helm/flags.ts'
 import { spend } from '../../../std/budget.ts'
-import { baseName } from '../../model/paths.ts'
-import { setFlagsOf } from '../../model/set-flags.ts'
+import { baseName } from '../../model/files/paths.ts'
+import { setFlagsOf } from '../../model/files/set-flags.ts'
 import { type Arguments, flagValue, flagValues, hasFlag, namesWithValue, parseArguments } from './arguments.ts'
 import { objectOutput, recordObjects } from './created-objects.ts'
 import { namespaceOf } from './kubectl.ts'

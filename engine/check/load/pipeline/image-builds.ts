@@ -4,7 +4,7 @@
  */
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
 import type { YamlNode } from '../../../std/yaml/node.ts'
-import { baseName, join } from '../../model/paths.ts'
+import { baseName, join } from '../../model/files/paths.ts'
 import { flagValue, flagValues, parseArguments } from './arguments.ts'
 import { itemsOf, nodeAt, scalarAt } from './ci-nodes.ts'
 import { absolutePath } from './outputs.ts'

@@ -5,8 +5,8 @@
 
 import { spend } from '../../../std/budget.ts'
 import { isWithin } from '../../../std/paths.ts'
-import type { Doubt, Reach } from '../../model/doubt.ts'
-import { join, segmentsOf } from '../../model/paths.ts'
+import { join, segmentsOf } from '../../model/files/paths.ts'
+import type { Doubt, Reach } from '../../model/findings/doubt.ts'
 import { isChart, kustomizationFile } from '../files/source-folders.ts'
 import { type Call, doubtAt, type NamedSource, withDoubt } from './reading.ts'
 import { CHECKOUT, foldersAbove, isFolderAt, isGlob, treePath } from './repository.ts'

@@ -1,7 +1,7 @@
 /** Reads the `kubectl` commands that apply or create something. */
 
 import { GLOBAL_FLAGS } from '../../../kubectl/global-flags.ts'
-import { ONLY_IMAGES, type Reach } from '../../model/doubt.ts'
+import { ONLY_IMAGES, type Reach } from '../../model/findings/doubt.ts'
 import { apply } from './apply.ts'
 import { type Arguments, flagValue, flagValues, hasFlag, namesWithValue, parseArguments } from './arguments.ts'
 import { CREATED_KINDS, objectOutput, recordObjects } from './created-objects.ts'

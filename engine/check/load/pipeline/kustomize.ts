@@ -1,6 +1,7 @@
 /** Reads `kustomize build`, and the commands that make or change a kustomization before it. */
-import { type Doubt, ONLY_IMAGES } from '../../model/doubt.ts'
-import { baseName } from '../../model/paths.ts'
+
+import { baseName } from '../../model/files/paths.ts'
+import { type Doubt, ONLY_IMAGES } from '../../model/findings/doubt.ts'
 import { type Arguments, flagValue, flagValues, parseArguments } from './arguments.ts'
 import { absolutePath, asEdited, contentsOf, editInPlace, mapSources, sourceAt, writeFile } from './outputs.ts'
 import { type Call, doubtAt, type NamedSource, type Output, placeOf, UNKNOWN_ARGUMENT, withDoubt } from './reading.ts'

@@ -1,6 +1,6 @@
 /** Expands the variables and functions of GNU Make in a recipe. What it cannot work out becomes an unknown. */
 import { type Budget, spend } from '../../../std/budget.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { baseName, join, parentOf } from '../../model/files/paths.ts'
 import { hasUnknown, overridable, unknown, unlessCredential, withDefaults } from './unknowns.ts'
 
 export interface MakeVariable {

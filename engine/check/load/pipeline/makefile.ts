@@ -2,7 +2,7 @@
 
 import { spend } from '../../../std/budget.ts'
 import { unique } from '../../../std/lists.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { baseName, join, parentOf } from '../../model/files/paths.ts'
 import { flagValue, parseArguments } from './arguments.ts'
 import { mayAffectDeployment } from './commands.ts'
 import { mayRecordBuild } from './image-builds.ts'

@@ -1,7 +1,7 @@
 /** Lists the files of a repository that may belong to its pipeline, and the sources that they may name. It reads none of them. */
 
-import { type FileTree, isFile, isFolder, sortedNames } from '../../model/file-tree.ts'
-import { join } from '../../model/paths.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
 import { type FolderContents, type VisitedFolder, walkFolder } from '../discovery/walk.ts'
 import { gitignoreIn, type IgnoreRules, matches } from '../files/exclusions.ts'
 import { workTreeRootOf } from '../files/work-tree.ts'

@@ -1,8 +1,8 @@
 /** The ordinary programs that carry a manifest or a path from one command to another, such as `cat`, `sed`, `envsubst` and `dirname`. */
 
 import { spend } from '../../../std/budget.ts'
-import type { Reach } from '../../model/doubt.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import { baseName, join, parentOf } from '../../model/files/paths.ts'
+import type { Reach } from '../../model/findings/doubt.ts'
 import { flagValue, flagValues, hasFlag, parseArguments } from './arguments.ts'
 import { assignmentReach, substitutionReach } from './edit-reach.ts'
 import { noteWrite } from './jobs.ts'

@@ -1,8 +1,8 @@
 /** Reads one pipeline file with the reader for its type, as if it were started with no arguments and variables known. */
 
 import { isLimitError, type Limit, newBudget, spend } from '../../../std/budget.ts'
-import { parentOf } from '../../model/paths.ts'
-import type { SourceCommand } from '../../model/pipeline.ts'
+import { parentOf } from '../../model/files/paths.ts'
+import type { SourceCommand } from '../../model/files/pipeline.ts'
 import { GITHUB_ENV, GITHUB_OUTPUT, readCiFile } from './ci-file.ts'
 import { isShellScript, readCommand } from './commands.ts'
 import type { PipelineFileType } from './file-types.ts'

@@ -1,8 +1,8 @@
 /** Divides the arguments of `--set` into those that can be passed to a render, and the keys whose values cannot. */
 import { unique } from '../../../std/lists.ts'
 import { unlessFailing } from '../../../std/unless-failing.ts'
-import type { SourceCommand } from '../../model/pipeline.ts'
-import { applySetFlag, type NamedSetFlag } from '../../model/set-flags.ts'
+import type { SourceCommand } from '../../model/files/pipeline.ts'
+import { applySetFlag, type NamedSetFlag } from '../../model/files/set-flags.ts'
 import { credentialsInText, isCredentialKey } from '../secrets/credentials.ts'
 import { knownText } from './unknowns.ts'
 

@@ -1,7 +1,7 @@
 /** The builtins that change the state of a shell: its variables and its working directory. */
 
-import { isFile } from '../../model/file-tree.ts'
-import { join } from '../../model/paths.ts'
+import { isFile } from '../../model/files/file-tree.ts'
+import { join } from '../../model/files/paths.ts'
 import { isOutsideCheckout, noteChange, noteUnknownStep } from './jobs.ts'
 import { type Call, doubtAt, MAY_BE_MEANT_TO_FAIL, type Output, originOf, unlessActive } from './reading.ts'
 import { CHECKOUT, committedTextAt, isFolderAt, resolvePath, treePath } from './repository.ts'

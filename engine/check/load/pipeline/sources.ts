@@ -2,9 +2,9 @@
 
 import { spend } from '../../../std/budget.ts'
 import { isWithin } from '../../../std/paths.ts'
-import { type Doubt, ONLY_IMAGES, ONLY_NAMESPACE, ONLY_VALUES, type Reach } from '../../model/doubt.ts'
-import { baseName, join, parentOf, segmentsOf } from '../../model/paths.ts'
-import type { SourceCommand } from '../../model/pipeline.ts'
+import { baseName, join, parentOf, segmentsOf } from '../../model/files/paths.ts'
+import type { SourceCommand } from '../../model/files/pipeline.ts'
+import { type Doubt, ONLY_IMAGES, ONLY_NAMESPACE, ONLY_VALUES, type Reach } from '../../model/findings/doubt.ts'
 import { isGitIgnored } from '../files/exclusions.ts'
 import { isChart, kustomizationFile } from '../files/source-folders.ts'
 import { earlierChanges, noteUnknownStep } from './jobs.ts'

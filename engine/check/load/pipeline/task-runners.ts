@@ -1,7 +1,7 @@
 /** Finds the shell code in justfiles, `package.json`, Jenkinsfiles and Windows scripts. */
 
 import { spend } from '../../../std/budget.ts'
-import { join, parentOf } from '../../model/paths.ts'
+import { join, parentOf } from '../../model/files/paths.ts'
 import { atNode, entriesOf, nodeAt, readDocuments } from './ci-nodes.ts'
 import { inNewJob, noteUnknownStep } from './jobs.ts'
 import { type Call, copyOf, unlessActive } from './reading.ts'

@@ -4,8 +4,8 @@
  */
 import { GLOBAL_FLAGS as HELM_GLOBAL_FLAGS } from '../../../helm/flags.ts'
 import { GLOBAL_FLAGS as KUBECTL_GLOBAL_FLAGS } from '../../../kubectl/global-flags.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import { baseName } from '../../model/paths.ts'
+import { baseName } from '../../model/files/paths.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
 import type { Arguments } from './arguments.ts'
 import { type Call, doubtAt } from './reading.ts'
 import { withDefaults } from './unknowns.ts'

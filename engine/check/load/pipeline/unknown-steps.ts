@@ -3,7 +3,7 @@
  * names. If it runs a script that was not read, it may change any file. `programs.ts` follows what passes through its pipe.
  */
 import { isWithin } from '../../../std/paths.ts'
-import { baseName } from '../../model/paths.ts'
+import { baseName } from '../../model/files/paths.ts'
 import { isOutsideCheckout, noteChange, noteUnknownStep } from './jobs.ts'
 import { absolutePath } from './outputs.ts'
 import { type Call, doubtAt, originOf } from './reading.ts'

@@ -4,7 +4,7 @@
  * A stand-in is a value that kubefold makes up for a placeholder whose real value is unknown. An image with one does not exist in any
  * registry.
  */
-import type { Application } from '../../model/application.ts'
+import type { Application } from '../../model/applications/application.ts'
 import { DECRYPTED_STAND_IN } from '../files/sops.ts'
 import { dnsLabel, literalAt } from './stand-in-values.ts'
 

@@ -1,7 +1,7 @@
 // biome-ignore-start lint/suspicious/noTemplateCurlyInString: the placeholders are test input
 import { describe, expect, test } from 'vitest'
 import { jsonAtPath } from '../../../std/json-value.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { configMap, deployment, load, titlesOf } from '../discovery/fixtures.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { application, manifest } from '../fixtures.ts'

@@ -1,7 +1,7 @@
 /** Which admission policies take effect in an environment, and when their denials rest on a guess. */
 import { expect, test } from 'vitest'
-import { nameOf, titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { nameOf, titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { application, manifest } from '../fixtures.ts'
 import { withAdmissionGuesses } from '../same-cluster/admission-guesses.ts'
 import { boundPoliciesIn } from './admission-policies.ts'

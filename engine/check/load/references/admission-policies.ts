@@ -10,10 +10,10 @@ import type {
 import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import type { PolicyObstacle } from '../../findings/gitops/policy-not-evaluated.ts'
-import { isBuiltIn } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { ObjectQueries } from '../../model/object-queries.ts'
-import type { DecodedManifest } from '../../model/workload.ts'
+import { isBuiltIn } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { ObjectQueries } from '../../model/objects/object-queries.ts'
+import type { DecodedManifest } from '../../model/objects/workload.ts'
 
 /** The mutating kinds have the same fields as far as they are read here. */
 type Policy = DecodedManifest<ValidatingAdmissionPolicy>

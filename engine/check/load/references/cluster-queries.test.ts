@@ -1,7 +1,7 @@
 /** Each query answers for one kind, namespace and name, and not for its near misses. */
 import { expect, test } from 'vitest'
-import { titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { manifest, podSpec } from '../fixtures.ts'
 import { queriesOf } from './cluster-queries.ts'
 import { lookupIn } from './lookup.ts'

@@ -1,6 +1,6 @@
 /** The edges of the graph of links as the checker uses them, each with the manifest at which it starts. */
 import type { NameEdge, SelectorEdge } from '../../../links/edge.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export type {
   ObjectReference,

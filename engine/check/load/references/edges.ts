@@ -6,9 +6,9 @@
 
 import { isByName } from '../../../links/edge.ts'
 import { memoize } from '../../../std/cache.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { edgeOfReference, writtenEdgesOf } from '../../model/references.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { edgeOfReference, writtenEdgesOf } from '../../model/objects/references.ts'
 import { referencesWithCustomWorkloads } from './custom-workloads.ts'
 import type { Edge, ReferenceByName, ReferenceBySelector, ReferencePurpose } from './edge.ts'
 

@@ -5,9 +5,9 @@
  */
 import type { JsonValue } from '../../../std/json-value.ts'
 import { OBJECT_PRODUCERS, type ObjectProducer } from '../../knowledge/object-producers.ts'
-import { groupOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Reference } from '../../model/references.ts'
+import { groupOf, kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { Reference } from '../../model/objects/references.ts'
 
 export interface GeneratedObject {
   readonly kind: 'ConfigMap' | 'Secret'

@@ -1,9 +1,9 @@
 /** Finds the objects that edges point to. */
 
 import { unique } from '../../../std/lists.ts'
-import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Workload } from '../../model/workload.ts'
+import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import { type ClusterQueries, type LabelledObject, namespaceOrEmptyOf, type Selection } from './cluster-queries.ts'
 import type { ObjectReference } from './edge.ts'
 import { selectorReferenceOf } from './edges.ts'

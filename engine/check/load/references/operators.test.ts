@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { manifest, podSpec } from '../fixtures.ts'
 import { possibleCreator } from './operators.ts'
 

@@ -8,8 +8,8 @@ import type { NameEdge } from '../../../links/edge.ts'
 import { itemsAt, rootFieldOf, stringAt } from '../../../links/fields.ts'
 import { readNameEdges } from '../../../links/row.ts'
 import { GATEWAY_API, hostsAndPathsOf, RULE_BACKENDS } from '../../../links/rows/routes.ts'
-import { groupOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { groupOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export const isRoute = (manifest: Manifest): boolean =>
   groupOf(manifest) === GATEWAY_API && kindOf(manifest).endsWith('Route')

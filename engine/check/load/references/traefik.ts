@@ -5,8 +5,8 @@
  */
 
 import { itemsAt, specFieldOf, stringAt, type UntypedField } from '../../../links/fields.ts'
-import { groupOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { groupOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** The second is the group of Traefik 2. */
 export const isTraefikResource = (manifest: Manifest): boolean =>

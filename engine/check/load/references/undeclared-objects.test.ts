@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { indexManifests } from '../../model/inventory.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { manifest, podSpec, readsConfigMaps } from '../fixtures.ts'
 import { generatedObjects } from './generated-objects.ts'
 import { forgottenObjects } from './undeclared-objects.ts'

@@ -5,8 +5,8 @@
  */
 
 import { groupBy } from '../../../std/group-by.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import { type Reference, referencesOf } from '../../model/references.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import { type Reference, referencesOf } from '../../model/objects/references.ts'
 import { targetTitle } from './edge.ts'
 import { type GeneratedObject, isGeneratedAs } from './generated-objects.ts'
 

@@ -8,12 +8,12 @@
  * the input. A policy whose parameters are a custom resource is not evaluated.
  */
 import { groupBy } from '../../../std/group-by.ts'
-import type { Application } from '../../model/application.ts'
-import type { Finding } from '../../model/finding.ts'
-import { type Guess, withGuesses } from '../../model/guess.ts'
-import { builtInKindOf, isBuiltIn, nameOf, namespaceOf, titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { type Guess, withGuesses } from '../../model/applications/guess.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { builtInKindOf, isBuiltIn, nameOf, namespaceOf, titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type BoundPolicy, boundPoliciesIn, isAdmissionPolicyOrBinding } from '../references/admission-policies.ts'
 import { hasMadeUpValues, isSameCluster } from './uncertain-input.ts'
 

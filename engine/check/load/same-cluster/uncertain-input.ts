@@ -2,10 +2,10 @@
  * Two uncertainties when the applications of one environment are checked against each other: whether two of them really go to the same
  * cluster, and whether a manifest has made-up values.
  */
-import type { Application } from '../../model/application.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { parentOf } from '../../model/paths.ts'
-import { isPartialFile } from '../../model/template-files.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { parentOf } from '../../model/files/paths.ts'
+import { isPartialFile } from '../../model/files/template-files.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { FluxAppliedManifest } from '../flux/objects.ts'
 import { IN_CLUSTER } from '../gitops/tool.ts'
 

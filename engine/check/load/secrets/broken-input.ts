@@ -1,8 +1,8 @@
 /** Finds the secrets in input that yields no objects because of an error, so that their copies in other objects are masked. */
 import { unique } from '../../../std/lists.ts'
 import { splitYaml } from '../../../std/yaml.ts'
-import { type FileTree, isFile } from '../../model/file-tree.ts'
-import type { Finding } from '../../model/finding.ts'
+import { type FileTree, isFile } from '../../model/files/file-tree.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import type { KustomizationReference } from '../files/kustomize-references.ts'
 import { fileText } from '../files/text.ts'
 import { collectionsIn } from './scalars.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isShortWord } from '../../model/secrets.ts'
+import { isShortWord } from '../../model/objects/secrets.ts'
 import { copiesOf } from './copies.ts'
 
 const copies = (text, key = 'config') => copiesOf({ key, text })

@@ -2,7 +2,7 @@
 
 import { base64OfText } from '../../../std/base64.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import { MIN_PART_LENGTH } from '../../model/secrets.ts'
+import { MIN_PART_LENGTH } from '../../model/objects/secrets.ts'
 import { DECRYPTED_STAND_IN } from '../files/sops.ts'
 import { credentialsInText, isCredentialKey } from './credentials.ts'
 import { innerValuesOf, MAX_PARSED_LENGTH } from './inner-values.ts'

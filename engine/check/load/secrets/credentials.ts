@@ -4,7 +4,7 @@
  */
 import { isBuiltIn } from '../../../api/typed.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
-import { MASK } from '../../model/secrets.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 import { scalarsIn } from './scalars.ts'
 import { CREATES_SECRET } from './secret-data.ts'
 

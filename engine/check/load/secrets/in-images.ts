@@ -3,8 +3,8 @@
  * the owner, and a file of values names whole images.
  */
 
-import type { Manifest } from '../../model/manifest.ts'
-import { isShortWord } from '../../model/secrets.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { isShortWord } from '../../model/objects/secrets.ts'
 import { credentialsInText, isCredentialKey } from './credentials.ts'
 import { innerValuesOf } from './inner-values.ts'
 import { imagesIn, objectNamesIn, publicNameTest } from './public-names.ts'

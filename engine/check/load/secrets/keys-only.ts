@@ -2,7 +2,7 @@
  * Reduces text that cannot be parsed as YAML to what shows its structure: indentation, list markers, keys and template
  * actions (`{{ }}`). Without a parse, any value may be a secret, so a report quotes only plain settings.
  */
-import { MASK } from '../../model/secrets.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 import { isPlainSetting } from './plain-settings.ts'
 import { isBrokenAction, withoutLiterals } from './template-literals.ts'
 

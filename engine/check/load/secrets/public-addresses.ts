@@ -4,9 +4,9 @@
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath, jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
-import { builtInKindOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import { builtInKindOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 
 interface PublicService {
   readonly name: string

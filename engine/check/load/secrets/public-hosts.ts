@@ -1,9 +1,9 @@
 /** Finds the hosts of Ingresses and routes that are written in the open. One that Flux or kustomize copies from a Secret stays secret. */
 import { jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
-import type { Application } from '../../model/application.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { fileText } from '../files/text.ts'
 
 interface HostField {

@@ -6,8 +6,8 @@
 
 import { CONTAINER_LISTS, POD_SPEC_PATHS } from '../../../api/pod-template.ts'
 import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 
 /** The end of the DNS name of every Service, so it is public too. */
 const CLUSTER_DOMAIN = '.svc.cluster.local'

@@ -8,7 +8,7 @@ import { isByName } from '../../../links/edge.ts'
 import { edgesFrom } from '../../../links/table.ts'
 import { wordsOfName } from '../../../links/values/setting-names.ts'
 import { unique } from '../../../std/lists.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** Names that only say what kind of value belongs there. Default passwords, such as `admin` and `postgres`, are not among them. */
 const PLACEHOLDER =

@@ -4,7 +4,7 @@
  */
 
 import { groupBy } from '../../../std/group-by.ts'
-import { isShortWord, MASK } from '../../model/secrets.ts'
+import { isShortWord, MASK } from '../../model/objects/secrets.ts'
 import { MIN_LENGTH } from './copies.ts'
 import { isInKubernetesName } from './kubernetes-names.ts'
 

@@ -8,7 +8,7 @@ import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isBase64, textOfBase64 } from '../../../std/base64.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonTextAt } from '../../../std/json-value.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
-import { writtenAnnotation, writtenLabel } from '../../model/metadata.ts'
+import { writtenAnnotation, writtenLabel } from '../../model/objects/metadata.ts'
 import { collectionsIn, type ScalarAtPath, scalarsIn } from './scalars.ts'
 
 /** One value of a Secret, or a part of one. */

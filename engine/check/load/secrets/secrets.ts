@@ -11,9 +11,9 @@ import { withoutHashSuffix } from '../../../links/names/near-misses.ts'
 import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import { builtInKindOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { isShortWord, MASK, type ReleaseOrigin, type Secrets } from '../../model/secrets.ts'
+import { builtInKindOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { isShortWord, MASK, type ReleaseOrigin, type Secrets } from '../../model/objects/secrets.ts'
 import {
   allValuesOf,
   defaultKeysOf,

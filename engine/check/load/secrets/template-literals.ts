@@ -2,7 +2,7 @@
  * Finds and masks the values that are written in the actions of a Go template (`{{ }}`), such as a default password, so that an error
  * which quotes the template does not reveal them.
  */
-import { MASK } from '../../model/secrets.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 import { isConstant } from './copies.ts'
 
 /** A literal in an action. The template may be invalid, so quotes may be left open, be of the wrong kind, or be missing. */

@@ -10,7 +10,7 @@ import { type JsonObject, jsonTextAt } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
 import { newestGitOpsKinds } from '../../knowledge/gitops-schemas.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 import { isInlineValue, isValuesFile } from './inline-values.ts'
 
 type PathTest = (path: readonly string[]) => boolean

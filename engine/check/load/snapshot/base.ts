@@ -10,9 +10,9 @@
  * `last-applied-configuration`, and Helm 3 leaves neither.
  */
 import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
-import type { DumpBase } from '../../model/base.ts'
-import { type ClusterSnapshot, clusterNameOf } from '../../model/cluster-snapshot.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { type ClusterSnapshot, clusterNameOf } from '../../model/applications/cluster-snapshot.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { DumpBase } from '../../model/results/base.ts'
 import type { LiveSource } from '../dump/assign.ts'
 import { withObject } from '../files/positions.ts'
 import { knowledgeIn, liveObjectsOf, objectNameOf } from './live-objects.ts'

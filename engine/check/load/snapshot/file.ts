@@ -1,10 +1,10 @@
 /** Reads and writes the file of `kubefold snapshot`. It is JSON with one line for each item of a list, so that a diff shows what changed. */
 
 import { isMap, type JsonValue } from '../../../std/json-value.ts'
-import type { ClusterSnapshot } from '../../model/cluster-snapshot.ts'
-import { type FileTree, isFile, requireAllowed } from '../../model/file-tree.ts'
-import { pathText } from '../../model/identity.ts'
-import { OWN_API_VERSION } from '../../model/own-documents.ts'
+import type { ClusterSnapshot } from '../../model/applications/cluster-snapshot.ts'
+import { type FileTree, isFile, requireAllowed } from '../../model/files/file-tree.ts'
+import { pathText } from '../../model/objects/identity.ts'
+import { OWN_API_VERSION } from '../../model/objects/own-documents.ts'
 import { ask, type Query } from '../../queries/store.ts'
 import { fileText } from '../files/text.ts'
 import { snapshotSchema } from './schema.ts'

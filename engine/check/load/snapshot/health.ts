@@ -1,12 +1,12 @@
 /** Reports what is failing in a real cluster now, among the objects that the manifests define. */
 import { failingInClusterRule } from '../../findings/cluster/failing-in-cluster.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { ObjectName } from '../../model/cluster-listing.ts'
-import type { ClusterSnapshot } from '../../model/cluster-snapshot.ts'
-import type { Finding } from '../../model/finding.ts'
-import { builtInKindOf, locationIn } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Report } from '../../model/report.ts'
+import type { ObjectName } from '../../model/applications/cluster-listing.ts'
+import type { ClusterSnapshot } from '../../model/applications/cluster-snapshot.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { builtInKindOf, locationIn } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { Report } from '../../model/results/report.ts'
 import { liveObjectsOf, nameKey, objectNameOf } from './live-objects.ts'
 
 /** The kinds that can fail. A cause that several objects share is reported for the first, so workloads come first. */

@@ -1,9 +1,9 @@
 /** The objects of a snapshot as manifests, and what the snapshot knows about an object that it does not hold. */
 import { memoize } from '../../../std/cache.ts'
-import type { ObjectName } from '../../model/cluster-listing.ts'
-import type { ClusterSnapshot } from '../../model/cluster-snapshot.ts'
-import { builtInKindOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { ObjectName } from '../../model/applications/cluster-listing.ts'
+import type { ClusterSnapshot } from '../../model/applications/cluster-snapshot.ts'
+import { builtInKindOf, kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { writtenNamespace } from '../files/links.ts'
 import { lazyManifest, startOf } from '../files/positions.ts'
 

@@ -16,10 +16,10 @@ import type {
   HeldHostPort,
   RequestedAmounts,
   WorkloadUsage,
-} from '../../model/cluster-snapshot.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import type { FreeNode } from '../../model/live-cluster.ts'
-import type { Workload } from '../../model/workload.ts'
+} from '../../model/applications/cluster-snapshot.ts'
+import type { FreeNode } from '../../model/applications/live-cluster.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 
 /** A cluster of this size is simulated whole. */
 const SMALL_CLUSTER = 20

@@ -8,12 +8,12 @@ import { countedBy, matchesQuotaScopes, usageOf } from '../../../kinds/core/reso
 import { jsonMapAt } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
 import { parseQuantity } from '../../../std/quantity.ts'
-import type { ClusterSnapshot, WorkloadUsage } from '../../model/cluster-snapshot.ts'
-import { builtInKindOf, titleOf } from '../../model/identity.ts'
-import { indexManifests, type ManifestIndex } from '../../model/inventory.ts'
-import type { LiveCluster } from '../../model/live-cluster.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { DecodedManifest } from '../../model/workload.ts'
+import type { ClusterSnapshot, WorkloadUsage } from '../../model/applications/cluster-snapshot.ts'
+import type { LiveCluster } from '../../model/applications/live-cluster.ts'
+import { builtInKindOf, titleOf } from '../../model/objects/identity.ts'
+import { indexManifests, type ManifestIndex } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { DecodedManifest } from '../../model/objects/workload.ts'
 import { liveObjectsOf } from './live-objects.ts'
 
 /** The control plane creates `kube-root-ca.crt` and the ServiceAccount `default` in each namespace. */

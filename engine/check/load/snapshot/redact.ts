@@ -16,8 +16,8 @@ import {
   withJsonAtPath,
 } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import { annotationText } from '../../model/metadata.ts'
-import { MASK } from '../../model/secrets.ts'
+import { annotationText } from '../../model/objects/metadata.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 import { mapCredentials, maskCredentials } from '../secrets/credentials.ts'
 
 const isSecretObject = ({ apiVersion, kind }: JsonObject): boolean => apiVersion === 'v1' && kind === 'Secret'

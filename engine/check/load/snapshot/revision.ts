@@ -1,8 +1,8 @@
 /** Adds the facts of a snapshot to a loaded revision. */
 
 import { uniqueSorted } from '../../../std/lists.ts'
-import type { Application } from '../../model/application.ts'
-import type { ClusterSnapshot } from '../../model/cluster-snapshot.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { ClusterSnapshot } from '../../model/applications/cluster-snapshot.ts'
 import { indexCrds } from '../crds/crd-index.ts'
 import { withPreferredCrds } from '../crds/sources.ts'
 import { selectEnvironment } from '../environments.ts'

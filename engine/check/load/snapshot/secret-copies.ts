@@ -1,7 +1,7 @@
 /** Masks the copies of secrets in the objects of a snapshot, such as a password in the arguments of a container, as a report would. */
 import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 import { generatedWordsIn } from '../secrets/copies.ts'
 import { isInlineValue } from '../secrets/inline-values.ts'
 import type { SecretEntry } from '../secrets/secret-data.ts'

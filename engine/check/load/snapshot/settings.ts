@@ -1,13 +1,13 @@
 /** The facts of a snapshot that decide how the input is loaded: the version, the APIs, the default namespace and the Helm releases. */
 import { memoizeByString } from '../../../std/cache.ts'
-import type { ClusterSnapshot } from '../../model/cluster-snapshot.ts'
+import type { ClusterSnapshot } from '../../model/applications/cluster-snapshot.ts'
 import {
   type KubernetesVersion,
   NEWEST_MINOR,
   OLDEST_MINOR,
   parseKubernetesVersion,
   SIMULATED_MINOR,
-} from '../../model/kubernetes-version.ts'
+} from '../../model/versions/kubernetes-version.ts'
 import { releaseOfChart } from '../dump/releases.ts'
 import type { ExistingInstallation } from '../files/discovery-context.ts'
 

@@ -1,11 +1,11 @@
 /** Helm resolves the kinds of all objects before it writes any, so an upgrade cannot add a CRD together with an object of its kind. */
 import { upgradeRejectedRule } from '../../findings/changes/upgrade-rejected.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { crdSpecOf } from '../../model/as-written.ts'
-import type { ChartContents } from '../../model/delivery.ts'
-import type { Finding } from '../../model/finding.ts'
-import { groupOf, isBuiltIn, kindOf, locationIn, nameOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { ChartContents } from '../../model/applications/delivery.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { crdSpecOf } from '../../model/objects/as-written.ts'
+import { groupOf, isBuiltIn, kindOf, locationIn, nameOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export const crdDefinesKindOf = (definition: Manifest, manifest: Manifest): boolean =>
   crdSpecOf(definition.object).group === groupOf(manifest) &&

@@ -13,12 +13,12 @@ import { isList, isMap, type JsonObject } from '../../../std/json-value.ts'
 import { upgradeRejectedRule } from '../../findings/changes/upgrade-rejected.ts'
 import { renderFailureReason } from '../../findings/helm/helm-render.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { ADMINISTRATOR, collectionPath } from '../../model/api-access.ts'
-import type { SourceLoadResult } from '../../model/application.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { LookupArguments, RenderedRelease, Revision } from '../../model/helm-revision.ts'
-import { kindOf, nameOf } from '../../model/identity.ts'
-import { writtenAnnotation } from '../../model/metadata.ts'
+import { ADMINISTRATOR, collectionPath } from '../../model/applications/api-access.ts'
+import type { SourceLoadResult } from '../../model/applications/application.ts'
+import type { LookupArguments, RenderedRelease, Revision } from '../../model/applications/helm-revision.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { kindOf, nameOf } from '../../model/objects/identity.ts'
+import { writtenAnnotation } from '../../model/objects/metadata.ts'
 
 /** Undefined if the cluster has no such object, or does not serve the kind. */
 export type HelmLookup = (...query: LookupArguments) => JsonObject | undefined

@@ -8,10 +8,16 @@ import { toInt } from '../../../helm/functions/numbers.ts'
 import { hasKeepPolicy } from '../../../helm/kube-client.ts'
 import { splitAnnotation } from '../../../helm/manifests.ts'
 import type { Millis } from '../../../std/time.ts'
-import type { ChartContents, DeliveryStep, ReleaseOperation, ReleaseOwner, WriteMethod } from '../../model/delivery.ts'
-import { kindOf, nameOf, objectIdOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenAnnotation } from '../../model/metadata.ts'
+import type {
+  ChartContents,
+  DeliveryStep,
+  ReleaseOperation,
+  ReleaseOwner,
+  WriteMethod,
+} from '../../model/applications/delivery.ts'
+import { kindOf, nameOf, objectIdOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenAnnotation } from '../../model/objects/metadata.ts'
 import { withoutEmpty } from './pruning.ts'
 
 /** The flags of one Helm command. */

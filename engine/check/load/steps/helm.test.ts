@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { applyManifests } from '../../deploy/apply/apply.ts'
 import { NO_NODES, startCluster } from '../../deploy/apply/start.ts'
-import { kindOf, nameOf } from '../../model/identity.ts'
+import { kindOf, nameOf } from '../../model/objects/identity.ts'
 import { deployment, load } from '../discovery/fixtures.ts'
 import { renderRevision } from './helm-render.ts'
 import '../../../parts/index.ts'

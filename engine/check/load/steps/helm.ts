@@ -7,8 +7,7 @@ import { hasKeepPolicy, MANAGER } from '../../../helm/kube-client.ts'
 import { memoize } from '../../../std/cache.ts'
 import type { JsonObject } from '../../../std/json-value.ts'
 import { minutes } from '../../../std/time.ts'
-import type { Application, SourceLoadResult } from '../../model/application.ts'
-import type { Assumption } from '../../model/assumption.ts'
+import type { Application, SourceLoadResult } from '../../model/applications/application.ts'
 import type {
   ChartContents,
   DeliveryStep,
@@ -17,11 +16,12 @@ import type {
   ReleaseOperation,
   ToolName,
   WriteMethod,
-} from '../../model/delivery.ts'
-import { FIRST_REVISION, type RenderedRelease, type Revision } from '../../model/helm-revision.ts'
-import { hookEvents, runsOnInstall } from '../../model/hooks.ts'
-import { kindOf, nameOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+} from '../../model/applications/delivery.ts'
+import { FIRST_REVISION, type RenderedRelease, type Revision } from '../../model/applications/helm-revision.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { hookEvents, runsOnInstall } from '../../model/objects/hooks.ts'
+import { kindOf, nameOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { newKindFindings } from './helm-new-kinds.ts'
 import { type HelmLookup, helmLookupIn, releaseNameIn, renderRevision } from './helm-render.ts'
 import {

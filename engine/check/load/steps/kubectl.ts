@@ -2,10 +2,10 @@
  * The steps with which `kubectl apply` deploys manifests: a three-way merge on the client, which deletes nothing. It is the default if no
  * other tool deploys them.
  */
-import type { Application } from '../../model/application.ts'
-import { inApplyOrder } from '../../model/apply-order.ts'
-import type { DeliveryStep, DeliveryTool, ReleaseOperation, WriteMethod } from '../../model/delivery.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { DeliveryStep, DeliveryTool, ReleaseOperation, WriteMethod } from '../../model/applications/delivery.ts'
+import { inApplyOrder } from '../../model/objects/apply-order.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import type { RepeatableBuild } from '../kustomize/kustomize-charts.ts'
 import { pruningSteps, removedFrom } from './pruning.ts'
 import { KUBECTL_MANAGER } from './tools.ts'

@@ -3,9 +3,9 @@
  * lacks.
  */
 import { groupBy } from '../../../std/group-by.ts'
-import type { DeliveryStep } from '../../model/delivery.ts'
-import { nameOf, objectIdOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { DeliveryStep } from '../../model/applications/delivery.ts'
+import { nameOf, objectIdOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export function removedFrom(previous: readonly Manifest[], next: readonly Manifest[]): readonly Manifest[] {
   const kept = new Set(next.map(objectIdOf))

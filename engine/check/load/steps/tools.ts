@@ -1,5 +1,5 @@
 /** The field managers of the deployment tools. */
-import type { ToolName } from '../../model/delivery.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
 
 export const KUBECTL_MANAGER = 'kubectl-client-side-apply'
 export const FLUX_MANAGER = 'kustomize-controller'

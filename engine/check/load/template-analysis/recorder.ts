@@ -3,7 +3,7 @@ import type { Source } from '../../../lang/go-template/lexer.ts'
 import type { Definition, Operand } from '../../../lang/go-template/parser.ts'
 import { type Budget, enforce, type Limit, spend } from '../../../std/budget.ts'
 import { memoize } from '../../../std/cache.ts'
-import type { ValuePath } from '../../model/values-candidate.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 import {
   and,
   approximateOr,

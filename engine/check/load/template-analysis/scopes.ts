@@ -5,7 +5,7 @@
 import type { Chart, Dependency } from '../../../helm/chart/chart.ts'
 import { spend } from '../../../std/budget.ts'
 import { isMap } from '../../../std/json-value.ts'
-import type { ValuePath } from '../../model/values-candidate.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 import { or, splitIntoGuards } from './conditions.ts'
 import { type Analysis, recordUse, withDepthLimit } from './recorder.ts'
 import {

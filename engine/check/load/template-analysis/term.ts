@@ -2,7 +2,7 @@
 import type { Files } from '../../../helm/chart/chart.ts'
 import type { Source } from '../../../lang/go-template/lexer.ts'
 import { memoize } from '../../../std/cache.ts'
-import type { ValuePath } from '../../model/values-candidate.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 import { type ConditionOrConstant, splitIntoGuards } from './conditions.ts'
 import type { Condition, ManifestField } from './use.ts'
 

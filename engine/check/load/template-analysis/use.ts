@@ -3,7 +3,7 @@
  * and `range` conditions around it.
  */
 import type { JsonValue } from '../../../std/json-value.ts'
-import type { ValuePath } from '../../model/values-candidate.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 
 /** In a path: every item of a list, or any key of a map, as in `range` or in `index` with a computed key. */
 export const ANY_KEY = '*'

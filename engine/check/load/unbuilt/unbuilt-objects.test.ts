@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { argoApplication, documentsOf, fluxKustomization } from '../../../../tests/helpers/rule-cases.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { allFindings } from '../../report/results/findings.ts'
 import { loadSources } from '../discovery/discover.ts'
 

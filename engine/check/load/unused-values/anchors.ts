@@ -2,7 +2,7 @@
  * Keeps `kubefold check` from reporting a key of a values file as unused if it takes part in YAML anchors. A key may
  * exist only to define an anchor, and an alias may copy in keys that only another place needs.
  */
-import type { Place } from '../../model/finding.ts'
+import type { Place } from '../../model/findings/finding.ts'
 
 const keyIndent = (line: string): number => line.search(/[^\s-]|$/)
 

@@ -4,9 +4,9 @@
  */
 import { toJson } from '../../../lang/go-template/values.ts'
 import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { ValuesLayer } from '../../model/helm-release.ts'
-import type { RenderedRelease } from '../../model/helm-revision.ts'
+import type { ValuesLayer } from '../../model/applications/helm-release.ts'
+import type { RenderedRelease } from '../../model/applications/helm-revision.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { differentValue, ignoredValues } from './ignored-values.ts'
 import { cachingRenderer } from './outputs.ts'
 import { isBlank } from './overrides.ts'

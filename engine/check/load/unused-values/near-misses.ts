@@ -7,7 +7,7 @@ import { lazy, memoize } from '../../../std/cache.ts'
 import { editDistance } from '../../../std/edit-distance.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
 import { isMisspelling } from '../../../std/similar-name.ts'
-import type { FieldPath } from '../../model/identity.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
 import type { ParsedChart } from '../charts/chart-cache.ts'
 import { hasUserDefinedKeys, type KnownKeys, keysAt, knownKeysBelow, knownRootKeys } from '../charts/known-keys.ts'
 

@@ -5,11 +5,11 @@
 import { boundedCache, weakCache } from '../../../std/cache.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
-import type { SourceLoadResult } from '../../model/application.ts'
-import { isCrd } from '../../model/kinds.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Candidate } from '../../model/values-candidate.ts'
-import type { ChartRenderer, RenderedCandidate } from '../../model/values-renderer.ts'
+import type { SourceLoadResult } from '../../model/applications/application.ts'
+import type { ChartRenderer, RenderedCandidate } from '../../model/applications/values-renderer.ts'
+import type { Candidate } from '../../model/findings/values-candidate.ts'
+import { isCrd } from '../../model/objects/kinds.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { prepare } from '../prepare/prepare.ts'
 
 export interface RenderResult {

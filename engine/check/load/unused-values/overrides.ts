@@ -1,6 +1,6 @@
 /** Edits and inspects the candidates of `kubefold check --search-values`. */
 import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
-import type { Candidate, ValueOverride, ValuePath } from '../../model/values-candidate.ts'
+import type { Candidate, ValueOverride, ValuePath } from '../../model/findings/values-candidate.ts'
 
 export const withoutOverride = (candidate: Candidate, override: ValueOverride): Candidate => ({
   ...candidate,

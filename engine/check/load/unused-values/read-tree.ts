@@ -2,7 +2,7 @@
  * Stores the paths of the values that a Helm chart reads as a tree, in which `kubefold check` looks up the user's keys to find unused ones.
  * The key `ANY_KEY` matches every key or index.
  */
-import type { ValuePath } from '../../model/values-candidate.ts'
+import type { ValuePath } from '../../model/findings/values-candidate.ts'
 import { ANY_KEY, type ValueUse } from '../template-analysis/use.ts'
 
 export interface ReadNode {

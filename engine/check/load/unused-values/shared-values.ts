@@ -12,11 +12,11 @@
  */
 
 import { type JsonValue, jsonEquals } from '../../../std/json-value.ts'
-import type { Application } from '../../model/application.ts'
-import type { Place } from '../../model/finding.ts'
-import { findingKey } from '../../model/finding-level.ts'
-import type { GivenValue, UnreadValue, ValuesReport } from '../../model/helm-release.ts'
-import type { FieldPath } from '../../model/identity.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { GivenValue, UnreadValue, ValuesReport } from '../../model/applications/helm-release.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import { findingKey } from '../../model/findings/finding-level.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
 
 /** A key in the user's Helm values that the chart does not read. */
 interface UnreadKey {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../parts/extras.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { loadSources } from '../discovery/discover.ts'
 
 const head = (name, rest = '') => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n${rest}`

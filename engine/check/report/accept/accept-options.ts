@@ -1,5 +1,5 @@
 /** What accepting needs to know about a run: the user's ignores, and whether the run could have found everything that they name. */
-import type { Config, LintSelection } from '../../model/config.ts'
+import type { Config, LintSelection } from '../../model/applications/config.ts'
 
 export interface AcceptOptions {
   /** Set for `kubefold risks`. It shares its ignores and its baseline with `kubefold check`, but has other rules. */

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { aFinding, aReport, PLACE } from '../../model/fixtures.ts'
 import { acceptFindings } from './accept.ts'
 import '../../../parts/index.ts'
 import { check } from '../../../library/check.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { baselineEntryOf } from './baseline-file.ts'
 
 const web = (

@@ -4,10 +4,10 @@ import { helmFailureOf } from '../../findings/helm/helm-render.ts'
 import { invalidYamlRule } from '../../findings/manifests/invalid-yaml.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
 import { fileText } from '../../load/files/text.ts'
-import type { Application } from '../../model/application.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import { type Finding, placeText } from '../../model/finding.ts'
-import type { HelmError } from '../../model/helm-error.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { type Finding, placeText } from '../../model/findings/finding.ts'
+import type { HelmError } from '../../model/findings/helm-error.ts'
 
 /** The marks of template languages and of variables: `{{ a }}`, `{% if %}`, `<%= a %>`, `${A}`, `$A`, `%(a)s`, `@A@`, `#@ load` and `__A__`. */
 const MAY_BE_SUBSTITUTED = /\{[{%]|<%|\$[{(\w]|%[({]|@\w+@|#@|__[A-Z]\w*__/

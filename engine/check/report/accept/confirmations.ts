@@ -3,10 +3,10 @@
 import { isWithin } from '../../../std/paths.ts'
 import { pathArgument } from '../../../std/shell-word.ts'
 import { isHelmfile } from '../../load/files/helmfiles.ts'
-import type { Application } from '../../model/application.ts'
-import type { Doubt, Question } from '../../model/doubt.ts'
-import { type FileTree, isFolder } from '../../model/file-tree.ts'
-import { relative } from '../../model/paths.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
+import { relative } from '../../model/files/paths.ts'
+import type { Doubt, Question } from '../../model/findings/doubt.ts'
 import type { AcceptOptions } from './accept-options.ts'
 
 export interface Confirmations {

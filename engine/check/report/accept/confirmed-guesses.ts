@@ -4,10 +4,10 @@
  */
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import type { Finding } from '../../model/finding.ts'
-import { withOnlyDoubts } from '../../model/grade.ts'
-import type { Report } from '../../model/report.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { withOnlyDoubts } from '../../model/findings/grade.ts'
+import type { Report } from '../../model/results/report.ts'
 import type { Confirmations } from './confirmations.ts'
 
 export const isGuess = ({ confirmedBy }: Doubt): boolean => confirmedBy !== undefined

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { aFinding, aReport } from '../../model/fixtures.ts'
 import { runScopeOf } from './extent.ts'
 

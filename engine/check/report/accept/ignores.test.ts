@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { aFinding, aManifest, PLACE } from '../../model/fixtures.ts'
 import { annotationFinder, annotationsOf, entryFinder, unusedAnnotation, unusedEntry } from './ignores.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { unreadyStateText } from '../../../diagnosis/readiness/unready-state.ts'
 import { notReadyRule } from '../../findings/cluster/not-ready.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { aFinding } from '../../model/fixtures.ts'
 import { findingsAlsoInBase } from './known-findings.ts'
 

@@ -1,6 +1,6 @@
 /** `kubefold check` and `kubefold risks` can share one baseline, because each replaces only the entries of its own rules. */
 import { unique } from '../../../std/lists.ts'
-import { isRiskRule } from '../../model/risk-rule.ts'
+import { isRiskRule } from '../../model/findings/risk-rule.ts'
 import { type Baseline, baselineText, readBaseline } from './baseline-file.ts'
 
 export type BaselineOwner = 'check' | 'risks'

@@ -1,7 +1,7 @@
 /** Compares the `Reach` of a doubt with the text of a file, for the findings that no field of an object explains. */
 import { readManifests } from '../../load/files/read-manifests.ts'
-import type { Reach } from '../../model/doubt.ts'
-import type { Place } from '../../model/finding.ts'
+import type { Reach } from '../../model/findings/doubt.ts'
+import type { Place } from '../../model/findings/finding.ts'
 
 export const hasWords = ({ ignoresCase }: Reach, text: string, words: readonly string[]): boolean =>
   words.every((word) => (ignoresCase ? text.toLowerCase().includes(word.toLowerCase()) : text.includes(word)))

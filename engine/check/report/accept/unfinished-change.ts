@@ -4,8 +4,8 @@
  */
 import { type RolloutStuckCause, rolloutStuckRule } from '../../findings/changes/rollout-stuck.ts'
 import { type UpgradeRejectedCause, upgradeRejectedRule } from '../../findings/changes/upgrade-rejected.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { ApplicationResult } from '../../model/report.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { ApplicationResult } from '../../model/results/report.ts'
 import { isWorkload } from '../results/coverage.ts'
 
 /**

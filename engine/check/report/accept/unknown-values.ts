@@ -7,12 +7,12 @@ import { mayDecideByName } from '../../load/discovery/other-values.ts'
 import { type ScalarField, scalarFieldsIn } from '../../load/prepare/stand-in-guesses.ts'
 import { ANY_KEY, type ValueUse } from '../../load/template-analysis/use.ts'
 import { analyzeChart } from '../../load/template-analysis/uses.ts'
-import type { Application } from '../../model/application.ts'
-import type { Place } from '../../model/finding.ts'
-import { kindOf, titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { NO_OVERRIDES, type ValueOverride, type ValuePath } from '../../model/values-candidate.ts'
-import type { ChartRenderer } from '../../model/values-renderer.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { ChartRenderer } from '../../model/applications/values-renderer.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import { NO_OVERRIDES, type ValueOverride, type ValuePath } from '../../model/findings/values-candidate.ts'
+import { kindOf, titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export interface Field extends ScalarField {
   readonly manifest: Manifest

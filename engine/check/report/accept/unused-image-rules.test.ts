@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readManifests } from '../../load/files/read-manifests.ts'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
 import { unusedImageRules } from './unused-image-rules.ts'
 
 const POD = '{apiVersion: v1, kind: Pod, spec: {containers: [{name: web, image: "registry.example/shop/web:1"}]}}'

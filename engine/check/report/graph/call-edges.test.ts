@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { aManifest, aWorkload } from '../../model/fixtures.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { callEdgesOf } from './call-edges.ts'
 import '../../../parts/index.ts'
 

@@ -9,7 +9,7 @@ import type { Inventories } from '../../deploy/calls/inventories.ts'
 import { predictOutcome } from '../../deploy/calls/outcome.ts'
 import { dnsDenialOf } from '../../deploy/calls/policies.ts'
 import type { ReferenceByName } from '../../load/references/edge.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 
 /**
  * Whether NetworkPolicies block the call or its DNS lookup, both among the objects that are `certain` to share the cluster and

@@ -3,7 +3,7 @@ import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonTextAt } from '../../../std/json-value.ts'
 import { holdsSecret, isSecret } from '../../load/secrets/secret-data.ts'
 import { withheldFieldTest } from '../../load/secrets/withheld-fields.ts'
-import { MASK, type Secrets } from '../../model/secrets.ts'
+import { MASK, type Secrets } from '../../model/objects/secrets.ts'
 
 /** `MASK` in base64, which the `data` of a Secret must be. */
 const ENCODED_MASK = 'Kioq'

@@ -8,11 +8,11 @@
 import { getOwn } from '../../../std/own.ts'
 import { parseWarning } from '../../deploy/apply/parse-api-error.ts'
 import { maskParserError } from '../../load/secrets/tool-errors.ts'
-import { baselineIdOf } from '../../model/baseline-id.ts'
-import type { Question } from '../../model/doubt.ts'
 import type { Executor } from '../../model/executor.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import { baselineIdOf } from '../../model/findings/baseline-id.ts'
+import type { Question } from '../../model/findings/doubt.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 
 /**
  * Fields that are never masked, because they identify something or programs read them. `shared` holds the data that replays a failed

@@ -1,8 +1,8 @@
 /** The lines of a source file that a report may quote. A document that holds a Secret is blank, and any other is masked on its own. */
 import { isQuotedIn } from '../../load/secrets/replace-copies.ts'
 import { holdsSecret } from '../../load/secrets/secret-data.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 import { replacementsIn } from './mask-document.ts'
 import { type Replacement, shownColumn, shownText } from './replacements.ts'
 import { maskedTrafficUrl } from './traffic-url.ts'

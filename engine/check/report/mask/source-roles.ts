@@ -2,7 +2,7 @@
 import { isAlias, isMap, isScalar, isSeq, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml'
 import { isCredentialFlag, isCredentialKey, isSecretDigest } from '../../load/secrets/credentials.ts'
 import { isInlineValue, isParameterName, isValuesFile, isValuesText } from '../../load/secrets/inline-values.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 
 /**
  * - `key` and `field`: it is shown, except for the copies of secrets in it;

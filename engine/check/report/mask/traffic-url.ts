@@ -5,7 +5,7 @@
  */
 import { parseUrl } from '../../../images/http-clients.ts'
 import { isCredentialKey } from '../../load/secrets/credentials.ts'
-import { MASK, type Secrets } from '../../model/secrets.ts'
+import { MASK, type Secrets } from '../../model/objects/secrets.ts'
 
 /** `orders`, `v2`, `42`, or nothing. */
 const PLAIN_WORD = /^(?:[a-z]{1,12}|v?\d{1,3})?$/

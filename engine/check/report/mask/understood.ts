@@ -2,7 +2,7 @@
  * Tells from the findings of a report which documents kubefold has not understood: those that may not have been read,
  * built, rendered or validated. A secret may be anywhere in such a document, so it is quoted without its values.
  */
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { ruleNamed } from '../../rules/registry.ts'
 
 /** The rules of these groups judge objects that were read, built and validated. */

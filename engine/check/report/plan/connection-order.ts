@@ -1,5 +1,5 @@
 /** Orders the connections of a plan, so that a report which cuts the list keeps those that matter. */
-import type { ConnectionChange } from '../../model/change-result.ts'
+import type { ConnectionChange } from '../../model/results/change-result.ts'
 import { DNS } from './endpoints.ts'
 
 const closesDns = ({ change, to }: ConnectionChange): boolean => change === 'closed' && to === DNS

@@ -10,7 +10,7 @@ import { allowingRuleIndex, evaluatePolicies, type NewConnection } from '../../.
 import type { Packet } from '../../../node/network/packet.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { stringifyJson } from '../../../std/int64.ts'
-import type { ConnectionChange } from '../../model/change-result.ts'
+import type { ConnectionChange } from '../../model/results/change-result.ts'
 import {
   DNS,
   externalPeers,

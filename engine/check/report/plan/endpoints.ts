@@ -10,8 +10,8 @@ import { ANY_POD_ADDRESS } from '../../../diagnosis/requests/policies/denials.ts
 import { type PodWithPolicies, selectsPod } from '../../../node/network/network-policy.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { contains, formatIpv4, lastOf, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
-import { titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { isExposed, OUTSIDE } from './exposure.ts'
 import type { DesiredState } from './revision.ts'
 

@@ -8,10 +8,10 @@ import { mapCredentials, maskCredentials } from '../../load/secrets/credentials.
 import { isValuesText } from '../../load/secrets/inline-values.ts'
 import { collectionsIn } from '../../load/secrets/scalars.ts'
 import { isInValuesData, withheldFieldTest } from '../../load/secrets/withheld-fields.ts'
-import type { FieldChange } from '../../model/change-result.ts'
-import { builtInKindOf, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { MASK, type Secrets } from '../../model/secrets.ts'
+import { builtInKindOf, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { MASK, type Secrets } from '../../model/objects/secrets.ts'
+import type { FieldChange } from '../../model/results/change-result.ts'
 import { type ComparedPosition, changedPositions, type Difference, valueDifferences } from './differences.ts'
 
 /** Starts a string that is compared, but never shown. */

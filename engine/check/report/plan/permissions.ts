@@ -7,7 +7,7 @@ import type { BindingObject, PolicyRule, RoleObject, Subject } from '../../../ap
 import { isHeld, type Permission, permissionsOf } from '../../../apiserver/rbac-escalation.ts'
 import { rolesAggregatedBy } from '../../../kinds/rbac/role/aggregation.ts'
 import { groupBy } from '../../../std/group-by.ts'
-import type { PermissionChange } from '../../model/change-result.ts'
+import type { PermissionChange } from '../../model/results/change-result.ts'
 import { ANY_USER } from '../../rules/lints/role-rules.ts'
 import { type DesiredState, objectTitle } from './revision.ts'
 

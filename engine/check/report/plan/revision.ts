@@ -8,10 +8,10 @@ import type { World } from '../../../cluster/world.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { storedFormOf } from '../../deploy/calls/defaulted.ts'
-import type { DeliveryStep } from '../../model/delivery.ts'
-import { hookEvents } from '../../model/hooks.ts'
-import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { DeliveryStep } from '../../model/applications/delivery.ts'
+import { hookEvents } from '../../model/objects/hooks.ts'
+import { builtInKindOf, groupOf, kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** The same for all API versions of an object. */
 export function plannedObjectKey(manifest: Manifest): string {

@@ -2,10 +2,10 @@
  * Decides which warnings are advice: those about general good practice, or about something that is usually deliberate.
  */
 
-import type { Config, LintSelection } from '../../model/config.ts'
-import type { Finding } from '../../model/finding.ts'
-import { levelOf } from '../../model/finding-level.ts'
-import { awaitsAnswer } from '../../model/grade.ts'
+import type { Config, LintSelection } from '../../model/applications/config.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { levelOf } from '../../model/findings/finding-level.ts'
+import { awaitsAnswer } from '../../model/findings/grade.ts'
 import { LINTS, settingOf } from '../../rules/lints/lints.ts'
 import { canonicalRule, ruleNamed } from '../../rules/registry.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { memoryFiles } from '../../model/file-tree.ts'
+import { memoryFiles } from '../../model/files/file-tree.ts'
+import { isUnconfirmed } from '../../model/findings/grade.ts'
 import { aFinding, anApplication, anObjectResult, aReport, PLACE } from '../../model/fixtures.ts'
-import { isUnconfirmed } from '../../model/grade.ts'
 import { withCircumstances } from './circumstances.ts'
 
 /** Whether the one finding of the application at `path` becomes unconfirmed. */

@@ -1,8 +1,9 @@
 /** The counts that the formats of `kubefold check` state. No format counts for itself. */
-import type { ChangePlan, ObjectChange } from '../../model/change-result.ts'
-import type { Finding } from '../../model/finding.ts'
-import { findingKey, type Level, levelOf } from '../../model/finding-level.ts'
-import type { Report } from '../../model/report.ts'
+
+import type { Finding } from '../../model/findings/finding.ts'
+import { findingKey, type Level, levelOf } from '../../model/findings/finding-level.ts'
+import type { ChangePlan, ObjectChange } from '../../model/results/change-result.ts'
+import type { Report } from '../../model/results/report.ts'
 import { allAccepted, allAssumptions, allFindings } from './findings.ts'
 
 export interface FindingCounts {

@@ -2,8 +2,8 @@
  * Decides whether a run of `kubefold check` has examined too little to pass, even without a finding. A gap (an entry of `leftOut`) is
  * something that was not checked. A search is a run of `--search-values` on one chart.
  */
-import type { Finding } from '../../model/finding.ts'
-import type { ObjectResult, Report } from '../../model/report.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { ObjectResult, Report } from '../../model/results/report.ts'
 import { type Coverage, coverageOf } from './coverage.ts'
 import { allAccepted, allFindings } from './findings.ts'
 

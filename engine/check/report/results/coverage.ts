@@ -5,11 +5,11 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { changeNotCheckedRule } from '../../findings/changes/change-not-checked.ts'
 import { upgradeRejectedRule } from '../../findings/changes/upgrade-rejected.ts'
-import type { ExpectationResult } from '../../model/check-result.ts'
-import { type Finding, type Gap, placeText } from '../../model/finding.ts'
-import { levelOf } from '../../model/finding-level.ts'
-import type { ApplicationResult, ObjectResult, Report } from '../../model/report.ts'
-import type { ValuesSearch } from '../../model/values-result.ts'
+import { type Finding, type Gap, placeText } from '../../model/findings/finding.ts'
+import { levelOf } from '../../model/findings/finding-level.ts'
+import type { ValuesSearch } from '../../model/findings/values-result.ts'
+import type { ExpectationResult } from '../../model/results/check-result.ts'
+import type { ApplicationResult, ObjectResult, Report } from '../../model/results/report.ts'
 import { allAccepted, allFindings } from './findings.ts'
 
 export interface LeftOut extends Gap {

@@ -3,8 +3,8 @@
  * environment.
  */
 import { groupBy } from '../../../std/group-by.ts'
-import { levelOf } from '../../model/finding-level.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
+import { levelOf } from '../../model/findings/finding-level.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
 import { checkedObjectsOf, gapOf, isWorkload, uncheckedWorkloadsOf } from './coverage.ts'
 
 export type ApplicationOutcome = 'passed' | 'failed' | 'inconclusive' | 'not checked' | 'unchanged'

@@ -6,9 +6,9 @@
 
 import { EXIT } from '../../../std/exit-codes.ts'
 import { isConditionalVerdict, withoutConditionalPass } from '../../findings/checks/check-conditional.ts'
-import type { Finding } from '../../model/finding.ts'
-import { levelOf } from '../../model/finding-level.ts'
-import type { FailureThreshold, Outcome, Report, RunVerdict } from '../../model/report.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { levelOf } from '../../model/findings/finding-level.ts'
+import type { FailureThreshold, Outcome, Report, RunVerdict } from '../../model/results/report.ts'
 import { countsAsAdvice } from './advice.ts'
 import { coverageProblem } from './coverage-problem.ts'
 import { allFindings } from './findings.ts'

@@ -2,7 +2,7 @@
 
 import type { Millis } from '../../../std/time.ts'
 import { shortfallText } from '../../findings/checks/fault-coverage-text.ts'
-import type { CheckCoverage, KindCoverage, Omission } from '../../model/fault-coverage.ts'
+import type { CheckCoverage, KindCoverage, Omission } from '../../model/runs/fault-coverage.ts'
 
 const inSeconds = (time: Millis): number => time / 1000
 

@@ -2,10 +2,10 @@
 import { memoize } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy } from '../../../std/lists.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { Finding } from '../../model/finding.ts'
-import { findingKey } from '../../model/finding-level.ts'
-import type { AcceptedFinding, ApplicationResult, Report } from '../../model/report.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { findingKey } from '../../model/findings/finding-level.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import type { AcceptedFinding, ApplicationResult, Report } from '../../model/results/report.ts'
 
 /** Applications of several environments may have the same name. Those get their environment as a suffix. */
 export function uniqueNames(applications: readonly ApplicationResult[]): readonly string[] {

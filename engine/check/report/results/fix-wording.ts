@@ -7,9 +7,17 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { counted } from '../../../std/plural.ts'
-import type { Disruption, Fix, FixEffect, FixSearch, RemedyName, ShownPatch, Unfixed } from '../../model/fix-result.ts'
-import type { Report } from '../../model/report.ts'
-import { durationText } from '../../model/simulated-time.ts'
+import type {
+  Disruption,
+  Fix,
+  FixEffect,
+  FixSearch,
+  RemedyName,
+  ShownPatch,
+  Unfixed,
+} from '../../model/results/fix-result.ts'
+import type { Report } from '../../model/results/report.ts'
+import { durationText } from '../../model/runs/simulated-time.ts'
 import { onOneLine, restsOnLines, shortList } from './phrases.ts'
 import { subjectsByTopic } from './rests-on.ts'
 

@@ -3,9 +3,9 @@
  * that flag.
  */
 import { sum } from '../../../std/lists.ts'
-import type { CheckResult } from '../../model/check-result.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
-import { isScenarioRule } from '../../model/scenario-rule.ts'
+import { isScenarioRule } from '../../model/findings/scenario-rule.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
 
 export const hasFailedScenario = ({ findings }: ApplicationResult): boolean =>
   findings.some(({ rule }) => isScenarioRule(rule))

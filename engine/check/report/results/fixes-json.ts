@@ -1,5 +1,5 @@
 /** The verified fixes in the JSON report. */
-import type { Disruption, Fix, FixEffect, FixSearch } from '../../model/fix-result.ts'
+import type { Disruption, Fix, FixEffect, FixSearch } from '../../model/results/fix-result.ts'
 
 const disruptionJson = ({ staysAvailable, finishes, outage, isOutageOngoing }: Disruption) => ({
   staysAvailable: staysAvailable ?? null,

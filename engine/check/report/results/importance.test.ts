@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ApplicationResult } from '../../model/report.ts'
+import type { ApplicationResult } from '../../model/results/report.ts'
 import { importanceRank } from './importance.ts'
 
 const rankOf = (path: string, name = path, environment = 'in-cluster'): number =>

@@ -4,7 +4,7 @@
  */
 
 import { STAGES, stageOf } from '../../../links/names/stage.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
 import { type EnvironmentResult, environmentsOf } from './environments.ts'
 
 /** Lower is more important. */

@@ -4,22 +4,22 @@
  */
 
 import type { Millis } from '../../../std/time.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { ChangeResult } from '../../model/change-result.ts'
+import { evidenceText, isDeployed } from '../../model/findings/deployment-evidence.ts'
+import { isFixUntried, type PACKAGED_LINE, type Place } from '../../model/findings/finding.ts'
+import { findingKey } from '../../model/findings/finding-level.ts'
+import { awaitsAnswer, guessesOf, isSuggestion, whyNotDeployed } from '../../model/findings/grade.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import type { ChangeResult } from '../../model/results/change-result.ts'
 import type {
   CheckResult,
   Counterexample,
   FaultBounds,
   TimelineEntry,
   Unavailability,
-} from '../../model/check-result.ts'
-import { evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
-import { isFixUntried, type PACKAGED_LINE, type Place } from '../../model/finding.ts'
-import { findingKey } from '../../model/finding-level.ts'
-import { awaitsAnswer, guessesOf, isSuggestion, whyNotDeployed } from '../../model/grade.ts'
-import { minorText, SIMULATED_MINOR } from '../../model/kubernetes-version.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
-import type { ReplicaSeries, WorkloadOutcome } from '../../model/scenario-result.ts'
+} from '../../model/results/check-result.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
+import type { ReplicaSeries, WorkloadOutcome } from '../../model/runs/scenario-result.ts'
+import { minorText, SIMULATED_MINOR } from '../../model/versions/kubernetes-version.ts'
 import { outputNamesOf } from '../../rules/output-names.ts'
 import { countActions, countFindings, countsOf } from './counts.ts'
 import { coverageOf } from './coverage.ts'

@@ -2,8 +2,8 @@
  * Converts the limit of a Check to JSON: the values of `spec.vary` that were tried, and the boundary at which the Check
  * stops holding. Durations are in seconds, and rates in requests per second. Programs rely on these fields.
  */
-import type { Counterexample } from '../../model/check-result.ts'
-import type { Limit } from '../../model/limit.ts'
+import type { Counterexample } from '../../model/results/check-result.ts'
+import type { Limit } from '../../model/results/limit.ts'
 
 const UNITS = { integer: 'integer', duration: 'seconds', rate: 'requestsPerSecond' } as const
 

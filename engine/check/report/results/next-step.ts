@@ -1,8 +1,8 @@
 /** Decides which command a text report suggests in its last line. The host adds the user's paths and flags, so that it works as printed. */
 import { pathArgument } from '../../../std/shell-word.ts'
-import { awaitsAnswer } from '../../model/grade.ts'
-import { kindInTitle } from '../../model/identity.ts'
-import type { Report } from '../../model/report.ts'
+import { awaitsAnswer } from '../../model/findings/grade.ts'
+import { kindInTitle } from '../../model/objects/identity.ts'
+import type { Report } from '../../model/results/report.ts'
 import { EXIT_CODES, exitCodeOf } from './exit-code.ts'
 import { allFindings } from './findings.ts'
 import { hasFixableFailure } from './fixable.ts'

@@ -1,5 +1,5 @@
 /** Short phrases that the reports of the command and the terminal of the course share. */
-import type { Assumption } from '../../model/assumption.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import { ASSUMPTION_CLAUSES, type AssumedSubjects } from './rests-on.ts'
 
 /**

@@ -1,8 +1,8 @@
 /** Words the questions of a report. Each format escapes the text itself. */
 
 import { counted } from '../../../std/plural.ts'
-import { type Finding, placeText } from '../../model/finding.ts'
-import { awaitsAnswer } from '../../model/grade.ts'
+import { type Finding, placeText } from '../../model/findings/finding.ts'
+import { awaitsAnswer } from '../../model/findings/grade.ts'
 import { shortList } from './phrases.ts'
 import type { OpenQuestion } from './questions.ts'
 

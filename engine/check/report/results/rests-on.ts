@@ -1,9 +1,9 @@
 /** The assumptions on which a passing result rests: the verdict `held`, or a workload that stays available in a scenario. */
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
-import type { Assumption, AssumptionTopic } from '../../model/assumption.ts'
-import type { CheckResult } from '../../model/check-result.ts'
-import type { ScenarioResult } from '../../model/scenario-result.ts'
+import type { Assumption, AssumptionTopic } from '../../model/objects/assumption.ts'
+import type { CheckResult } from '../../model/results/check-result.ts'
+import type { ScenarioResult } from '../../model/runs/scenario-result.ts'
 
 /** The assumptions of each topic as a clause, for the line beside a result. The comments say how they can hide a failure. */
 export const ASSUMPTION_CLAUSES: Readonly<Record<AssumptionTopic, string>> = {

@@ -1,6 +1,6 @@
 /** The traffic and the time series of a Check in the JSON report. Programs rely on these fields. */
 import type { Millis } from '../../../std/time.ts'
-import type { RunSeries, TrafficFailures, TrafficResult } from '../../model/run-metrics.ts'
+import type { RunSeries, TrafficFailures, TrafficResult } from '../../model/runs/run-metrics.ts'
 
 /** Drops the noise of floating-point sums. */
 const toSixDecimals = (value: number): number => Number(value.toFixed(6))

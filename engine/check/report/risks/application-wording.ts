@@ -1,5 +1,5 @@
 /** Says which of several applications a search for risks has examined. */
-import type { RiskReport } from '../../model/risk-report.ts'
+import type { RiskReport } from '../../model/risks/risk-report.ts'
 import { shortList } from '../results/phrases.ts'
 
 const LIST_WIDTH = 80

@@ -1,6 +1,6 @@
 /** Chooses what a report of risks says if it has to fit a screen. */
 import { seconds } from '../../../std/time.ts'
-import type { Harm, Risk, RiskReport } from '../../model/risk-report.ts'
+import type { Harm, Risk, RiskReport } from '../../model/risks/risk-report.ts'
 import { shownEntriesOf } from './entries.ts'
 import { shownRisksOf } from './wording.ts'
 

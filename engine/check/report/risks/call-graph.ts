@@ -1,6 +1,6 @@
 /** The model of an application as a directed graph: from its entry points, along its calls, to the hosts outside it. */
 import { distinctBy } from '../../../std/lists.ts'
-import type { ApplicationModel, EntryPoint, ModelCall, ModelWorkload } from '../../model/application-model.ts'
+import type { ApplicationModel, EntryPoint, ModelCall, ModelWorkload } from '../../model/risks/application-model.ts'
 
 /** `id` is the title of a workload. The other ids cannot be titles. */
 export type CallNode = { readonly id: string; readonly name: string } & (

@@ -1,7 +1,7 @@
 /** What a reader has to know besides the risks, so that their absence does not claim too much. */
 import { counted } from '../../../std/plural.ts'
-import { headline } from '../../model/finding.ts'
-import type { RiskReport } from '../../model/risk-report.ts'
+import { headline } from '../../model/findings/finding.ts'
+import type { RiskReport } from '../../model/risks/risk-report.ts'
 import { onOneLine } from '../results/phrases.ts'
 import { lineText } from './wording.ts'
 

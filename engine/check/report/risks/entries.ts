@@ -2,9 +2,9 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { joinWords } from '../../../std/sentences.ts'
-import { entriesOf, MISSING_SAFEGUARDS } from '../../model/risk-entries.ts'
-import type { Risk, RiskReport } from '../../model/risk-report.ts'
-import { riskRuleName } from '../../model/risk-rule.ts'
+import { riskRuleName } from '../../model/findings/risk-rule.ts'
+import { entriesOf, MISSING_SAFEGUARDS } from '../../model/risks/risk-entries.ts'
+import type { Risk, RiskReport } from '../../model/risks/risk-report.ts'
 import { shortList } from '../results/phrases.ts'
 
 type Ranked = Pick<RiskReport, 'risks' | 'shownRisks'>

@@ -1,10 +1,10 @@
 /** Hand-written reports of risks, for the tests of their forms. */
 
-import type { ApplicationModel, ModelCall, ModelWorkload } from '../../model/application-model.ts'
-import type { Place } from '../../model/finding.ts'
-import { OPERATION_NAMES } from '../../model/risk-operations.ts'
-import type { ExperimentResult, Risk, RiskInstance, RiskReport, TableRow } from '../../model/risk-report.ts'
-import type { RiskRun } from '../../model/risk-run.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { ApplicationModel, ModelCall, ModelWorkload } from '../../model/risks/application-model.ts'
+import { OPERATION_NAMES } from '../../model/risks/risk-operations.ts'
+import type { ExperimentResult, Risk, RiskInstance, RiskReport, TableRow } from '../../model/risks/risk-report.ts'
+import type { RiskRun } from '../../model/risks/risk-run.ts'
 
 const at = (name: string, line = 1): Place => ({ file: `deploy/${name}.yaml`, line, column: 3 })
 

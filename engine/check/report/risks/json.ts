@@ -1,9 +1,9 @@
 /** Converts the report of `kubefold risks` to its JSON output. Programs rely on these fields: add to them, and never rename or remove one. */
 
 import type { Millis } from '../../../std/time.ts'
-import type { ApplicationModel } from '../../model/application-model.ts'
-import type { Place } from '../../model/finding.ts'
-import { OPERATION_NAMES, type OperationName } from '../../model/risk-operations.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { ApplicationModel } from '../../model/risks/application-model.ts'
+import { OPERATION_NAMES, type OperationName } from '../../model/risks/risk-operations.ts'
 import type {
   ExperimentResult,
   Harm,
@@ -13,7 +13,7 @@ import type {
   RiskReport,
   TableCell,
   TableRow,
-} from '../../model/risk-report.ts'
+} from '../../model/risks/risk-report.ts'
 import { riskNumberOf } from './entries.ts'
 import { riskSentence } from './wording.ts'
 

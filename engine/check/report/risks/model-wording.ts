@@ -1,7 +1,7 @@
 /** Describes the model of an application in a few lines. */
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
-import type { ApplicationModel } from '../../model/application-model.ts'
+import type { ApplicationModel } from '../../model/risks/application-model.ts'
 import { shortList } from '../results/phrases.ts'
 import { type CallNode, callGraphOf } from './call-graph.ts'
 

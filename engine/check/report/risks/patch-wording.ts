@@ -1,6 +1,6 @@
 /** The words for the patches of workloads, which all reports of risks share. */
 import { counted } from '../../../std/plural.ts'
-import type { RiskPatch } from '../../model/risk-report.ts'
+import type { RiskPatch } from '../../model/risks/risk-report.ts'
 
 export const patchTitle = ({ name }: RiskPatch): string => `Patch for ${name} (tried as a whole):`
 

@@ -2,9 +2,9 @@
  * The JSON output of a whole run of `kubefold risks`. Programs rely on these fields: add to them, and never rename or
  * remove one. A later release may add kinds of risks, and may change the wording of sentences.
  */
-import type { Finding } from '../../model/finding.ts'
-import type { RiskReport } from '../../model/risk-report.ts'
-import type { RiskRun } from '../../model/risk-run.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { RiskReport } from '../../model/risks/risk-report.ts'
+import type { RiskRun } from '../../model/risks/risk-run.ts'
 import { risksJson } from './json.ts'
 import type { RiskVerdict } from './verdict.ts'
 

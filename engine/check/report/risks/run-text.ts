@@ -1,6 +1,6 @@
 /** A whole run of `kubefold risks` for a terminal: the report of each application, and then what concerns all of them. */
 import { printable, withoutWorkflowCommand } from '../../../std/printable.ts'
-import { changesNothing, type RiskRun } from '../../model/risk-run.ts'
+import { changesNothing, type RiskRun } from '../../model/risks/risk-run.ts'
 import type { Statement } from './run-wording.ts'
 import { type RiskTextOptions, risksText } from './text.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { OPERATION_NAMES } from '../../model/risk-operations.ts'
+import { OPERATION_NAMES } from '../../model/risks/risk-operations.ts'
 import { rowOf } from './fixtures.ts'
 import { briefTableOf, cellText, measuredRows, tableNotes, tableSummary, untestedText } from './table-wording.ts'
 

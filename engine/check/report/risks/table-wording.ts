@@ -3,8 +3,8 @@ import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { counted } from '../../../std/plural.ts'
 import { joinWords } from '../../../std/sentences.ts'
-import { OPERATION_NAMES, OPERATIONS, type OperationName } from '../../model/risk-operations.ts'
-import type { RiskReport, TableCell, TableRow } from '../../model/risk-report.ts'
+import { OPERATION_NAMES, OPERATIONS, type OperationName } from '../../model/risks/risk-operations.ts'
+import type { RiskReport, TableCell, TableRow } from '../../model/risks/risk-report.ts'
 import { shortList } from '../results/phrases.ts'
 
 type Rows = readonly TableRow[]

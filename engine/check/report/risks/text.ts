@@ -3,7 +3,7 @@
 import { counted } from '../../../std/plural.ts'
 import { printable, printableLines, withoutWorkflowCommand } from '../../../std/printable.ts'
 import { wrapText } from '../../../std/wrap-text.ts'
-import { MAX_QUESTIONS, type Risk, type RiskCondition, type RiskReport } from '../../model/risk-report.ts'
+import { MAX_QUESTIONS, type Risk, type RiskCondition, type RiskReport } from '../../model/risks/risk-report.ts'
 import { applicationText } from './application-wording.ts'
 import { isCuredWith, isMeasured, isSevere, risksThatFit } from './brief.ts'
 import { caveatLines, coverageGapLines, notReadyLines } from './caveats.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { aFinding } from '../../model/fixtures.ts'
-import type { Harm, Risk, RiskReport } from '../../model/risk-report.ts'
+import type { Harm, Risk, RiskReport } from '../../model/risks/risk-report.ts'
 import { riskRunOf, SHOP } from './fixtures.ts'
 import { runStatements } from './run-wording.ts'
 import { parseThreshold, verdictOfRisks } from './verdict.ts'

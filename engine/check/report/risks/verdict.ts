@@ -9,8 +9,8 @@ import {
   type Risk,
   type RiskInstance,
   type RiskReport,
-} from '../../model/risk-report.ts'
-import { changesNothing, type RiskRun } from '../../model/risk-run.ts'
+} from '../../model/risks/risk-report.ts'
+import { changesNothing, type RiskRun } from '../../model/risks/risk-run.ts'
 
 /** The mildest harm that fails the run. */
 export interface Threshold {

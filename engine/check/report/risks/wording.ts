@@ -4,7 +4,8 @@ import { formatDuration } from '../../../std/duration.ts'
 import { counted } from '../../../std/plural.ts'
 import { capitalize } from '../../../std/sentences.ts'
 import type { Millis } from '../../../std/time.ts'
-import type { Place } from '../../model/finding.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import { riskRuleName } from '../../model/findings/risk-rule.ts'
 import type {
   ExperimentResult,
   Harm,
@@ -13,8 +14,7 @@ import type {
   RiskFix,
   RiskInstance,
   RiskReport,
-} from '../../model/risk-report.ts'
-import { riskRuleName } from '../../model/risk-rule.ts'
+} from '../../model/risks/risk-report.ts'
 import { shortList } from '../results/phrases.ts'
 import { shownEntriesOf } from './entries.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import { printable } from '../../../std/printable.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
 import { environmentsByImportance } from '../results/importance.ts'
 import { applicationLabel } from '../wording/application-label.ts'
 import { outcomeCounts, shownOutcome } from '../wording/coverage-wording.ts'

@@ -1,9 +1,9 @@
 /** Builds the code frame of a finding: the source lines around it, with the key or value in question marked. */
 
 import { printable } from '../../../std/printable.ts'
-import { isAboutSecret } from '../../model/baseline-id.ts'
-import type { Finding } from '../../model/finding.ts'
-import { MASK } from '../../model/secrets.ts'
+import { isAboutSecret } from '../../model/findings/baseline-id.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { MASK } from '../../model/objects/secrets.ts'
 import { isSeparator } from '../mask/mask-source.ts'
 import type { SourceLines } from '../wording/source-lines.ts'
 import type { Colorize, TextStyle } from './style.ts'

@@ -1,8 +1,8 @@
 /** Formats the verified fixes for the terminal. */
 
 import { printable } from '../../../std/printable.ts'
-import type { Fix, ShownPatch } from '../../model/fix-result.ts'
-import type { Report } from '../../model/report.ts'
+import type { Fix, ShownPatch } from '../../model/results/fix-result.ts'
+import type { Report } from '../../model/results/report.ts'
 import {
   type FixItem,
   fixTitle,

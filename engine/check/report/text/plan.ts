@@ -5,7 +5,7 @@
 
 import { counted } from '../../../std/plural.ts'
 import { printable } from '../../../std/printable.ts'
-import type { Report } from '../../model/report.ts'
+import type { Report } from '../../model/results/report.ts'
 import { limitsAt, PLAN_LIMITS, type PlanLimits, type PlanLine, planLines, WHOLE_PLAN } from '../wording/plan-lines.ts'
 import { planCounts, plannedApplications, planTitle } from '../wording/plan-wording.ts'
 import type { FindingStyle, Paragraph } from './findings.ts'

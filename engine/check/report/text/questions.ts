@@ -2,8 +2,8 @@
 
 import { counted } from '../../../std/plural.ts'
 import { printable } from '../../../std/printable.ts'
-import type { Finding } from '../../model/finding.ts'
-import { awaitsAnswer } from '../../model/grade.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { awaitsAnswer } from '../../model/findings/grade.ts'
 import { answerLines, awaitingText, isAwaited, questionLine, reasonText } from '../results/question-wording.ts'
 import type { OpenQuestion } from '../results/questions.ts'
 import { isWorthALine, listingOf, minorQuestions } from '../wording/awaiting.ts'

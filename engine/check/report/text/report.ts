@@ -1,8 +1,8 @@
 /** Formats the report of `kubefold check` for the terminal, in its short layout or in that of `--verbose`. */
 
 import { withoutWorkflowCommand } from '../../../std/printable.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Report } from '../../model/report.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Report } from '../../model/results/report.ts'
 import { exitCodeOf } from '../results/exit-code.ts'
 import { type AdviceOptions, withAdviceApart } from '../wording/advice.ts'
 import { lineReader, type QuotedFindings, quotedFindingsOf, type ReadSource } from '../wording/source-lines.ts'

@@ -16,9 +16,9 @@ import {
   summarizeCheck,
   verdictDetailLines,
   verdictWithCondition,
-} from '../../model/check-result.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
-import type { WorkloadOutcome } from '../../model/scenario-result.ts'
+} from '../../model/results/check-result.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
+import type { WorkloadOutcome } from '../../model/runs/scenario-result.ts'
 import { type AssumedSubjects, checkRestsOn, scenariosRestOn } from '../results/rests-on.ts'
 import { SUGGESTIONS_LEGEND, suggestionLines } from '../wording/suggestions.ts'
 import {

@@ -1,5 +1,5 @@
 /** Terminal colors. */
-import type { Level } from '../../model/finding-level.ts'
+import type { Level } from '../../model/findings/finding-level.ts'
 
 const CODES = { bold: '1', dim: '2', error: '1;31', passed: '32', warning: '1;33', inconclusive: '1;35', note: '1;36' }
 

@@ -1,6 +1,6 @@
 /** Names an application in a sentence about one of its findings or objects. */
-import { baseName, parentOf } from '../../model/paths.ts'
-import type { ApplicationResult } from '../../model/report.ts'
+import { baseName, parentOf } from '../../model/files/paths.ts'
+import type { ApplicationResult } from '../../model/results/report.ts'
 
 const FILE_EXTENSION = /\.[a-z]+$/i
 

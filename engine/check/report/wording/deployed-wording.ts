@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'
-import { evidenceText, isDeployed } from '../../model/deployment-evidence.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
+import { evidenceText, isDeployed } from '../../model/findings/deployment-evidence.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
 import { byImportance } from '../results/importance.ts'
 import { withoutUnchanged } from './plan-wording.ts'
 import { shortList } from './wording.ts'

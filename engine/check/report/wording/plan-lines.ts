@@ -1,7 +1,7 @@
 /** Turns a plan into diff-like lines, which the text and Markdown reports escape and print. */
 
 import { counted } from '../../../std/plural.ts'
-import type { ChangeResult, FieldChange, ObjectChange } from '../../model/change-result.ts'
+import type { ChangeResult, FieldChange, ObjectChange } from '../../model/results/change-result.ts'
 import { closesNeededConnection } from '../plan/connection-order.ts'
 import {
   connectionText,

@@ -3,6 +3,7 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'
 import { quantityText } from '../../../std/quantity.ts'
+import { levelOf } from '../../model/findings/finding-level.ts'
 import type {
   ChangePlan,
   ChangeResult,
@@ -12,9 +13,8 @@ import type {
   PermissionChange,
   Requests,
   Restart,
-} from '../../model/change-result.ts'
-import { levelOf } from '../../model/finding-level.ts'
-import type { ApplicationResult, Report } from '../../model/report.ts'
+} from '../../model/results/change-result.ts'
+import type { ApplicationResult, Report } from '../../model/results/report.ts'
 import { closesNeededConnection } from '../plan/connection-order.ts'
 import { countActions } from '../results/counts.ts'
 import { importanceRank } from '../results/importance.ts'

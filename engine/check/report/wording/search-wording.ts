@@ -6,8 +6,8 @@
 
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'
-import type { Report } from '../../model/report.ts'
-import type { ValuesSearch } from '../../model/values-result.ts'
+import type { ValuesSearch } from '../../model/findings/values-result.ts'
+import type { Report } from '../../model/results/report.ts'
 
 export const searchTitle = ({ name, environment }: ValuesSearch): string =>
   environment === undefined ? name : `${name} in ${environment}`

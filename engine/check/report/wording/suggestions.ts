@@ -1,7 +1,7 @@
 /** Sets the suggestions of `--search-values` apart from the other findings, and gives each one line. Each format escapes the lines. */
-import { type Finding, placeText } from '../../model/finding.ts'
-import { isSuggestion } from '../../model/grade.ts'
-import type { Report } from '../../model/report.ts'
+import { type Finding, placeText } from '../../model/findings/finding.ts'
+import { isSuggestion } from '../../model/findings/grade.ts'
+import type { Report } from '../../model/results/report.ts'
 import { allFindings } from '../results/findings.ts'
 import { headline, onOneLine } from './wording.ts'
 

@@ -1,5 +1,5 @@
 /** One run may break several expectations of a Check. The short report tells it for the first, and for the others only what differs. */
-import { type Finding, placeText } from '../../model/finding.ts'
+import { type Finding, placeText } from '../../model/findings/finding.ts'
 import type { CauseGroup } from './causes.ts'
 
 /** A reference takes a line itself. */

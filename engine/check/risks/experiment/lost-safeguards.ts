@@ -12,7 +12,7 @@ import { POD_TEMPLATE_HASH_LABEL, ZONE_LABEL } from '../../../api/well-known-nam
 import { probedRequestOf } from '../../../node/programs/stand-in/probed-request.ts'
 import { jsonListAt, jsonTextAt } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import type { Subject } from './experiment.ts'
 import type { SubjectWorkload } from './targets.ts'
 

@@ -1,6 +1,6 @@
 /** How long a workload may need to get its replicas back before it counts as stuck. */
 import { jsonAtPath } from '../../../std/json-value.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 
 const MAX_MINUTES = 60
 

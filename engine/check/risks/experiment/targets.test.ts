@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { manifestsOf, workload } from '../../fixes/remedies/fixtures.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { workloadsOf } from './targets.ts'
 
 test('only a workload with a container in the model can be a target', () => {

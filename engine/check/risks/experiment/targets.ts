@@ -2,9 +2,9 @@
 import { POD_TEMPLATE_HASH_LABEL } from '../../../api/well-known-names.ts'
 import { memoize } from '../../../std/cache.ts'
 import { shellWord } from '../../../std/shell-word.ts'
-import type { ModelWorkload } from '../../model/application-model.ts'
-import { titleOf } from '../../model/identity.ts'
-import type { Workload } from '../../model/workload.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import type { Workload } from '../../model/objects/workload.ts'
+import type { ModelWorkload } from '../../model/risks/application-model.ts'
 import type { Subject } from './experiment.ts'
 
 /** A workload of the model, with its manifest. */

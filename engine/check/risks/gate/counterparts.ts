@@ -1,10 +1,10 @@
 /** Pairs the objects of two revisions of an application, also if they were renamed or moved to another namespace. */
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
 import { bestMatches } from '../../changes/select/pairs.ts'
-import { kindOf, nameOf, titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { Workload } from '../../model/workload.ts'
+import { kindOf, nameOf, titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 
 /** Maps an object of the new revision to that of the old one. */
 export type Counterparts = ReadonlyMap<Manifest, Manifest>

@@ -1,6 +1,6 @@
 /** Decides whether the base has a harm too, or whether a change has added it or made it clearly worse. */
-import type { OperationName } from '../../model/risk-operations.ts'
-import type { Harm } from '../../model/risk-report.ts'
+import type { OperationName } from '../../model/risks/risk-operations.ts'
+import type { Harm } from '../../model/risks/risk-report.ts'
 import { isClearlyWorse } from '../run/harm.ts'
 
 /** One symptom with one of its possible causes. Objects have the titles of the new revision. */

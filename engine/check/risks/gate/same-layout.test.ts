@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readManifests } from '../../load/files/read-manifests.ts'
-import { nameOf } from '../../model/identity.ts'
+import { nameOf } from '../../model/objects/identity.ts'
 import { counterpartsOf } from './counterparts.ts'
 import { haveSameLayout } from './same-layout.ts'
 

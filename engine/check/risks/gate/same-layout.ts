@@ -2,9 +2,10 @@
  * Tells whether two revisions have the same layout: they give the scheduler, the budgets and the Services the same rules. Their Pods may
  * still land on other nodes, but each placement of one revision is possible in the other too.
  */
-import type { ApplicationModel } from '../../model/application-model.ts'
-import { kindOf, nameOf, namespaceOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+
+import { kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { ApplicationModel } from '../../model/risks/application-model.ts'
 import { type Counterparts, fieldsOf } from './counterparts.ts'
 
 /** These objects and fields configure programs, and what follows from them is in the model. */

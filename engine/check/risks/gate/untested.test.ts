@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readManifests } from '../../load/files/read-manifests.ts'
-import { OPERATION_NAMES } from '../../model/risk-operations.ts'
-import type { TableCell, TableRow } from '../../model/risk-report.ts'
+import { OPERATION_NAMES } from '../../model/risks/risk-operations.ts'
+import type { TableCell, TableRow } from '../../model/risks/risk-report.ts'
 import { untestedFindings } from './untested.ts'
 
 const { manifests } = readManifests(

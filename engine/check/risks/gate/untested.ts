@@ -2,11 +2,11 @@
 import { groupBy } from '../../../std/group-by.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { notTestedFinding } from '../../findings/risks/risk-findings.ts'
-import type { Finding } from '../../model/finding.ts'
-import { kindOf, titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { OPERATION_NAMES, OPERATIONS, type OperationName } from '../../model/risk-operations.ts'
-import type { TableCell, TableRow } from '../../model/risk-report.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { kindOf, titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { OPERATION_NAMES, OPERATIONS, type OperationName } from '../../model/risks/risk-operations.ts'
+import type { TableCell, TableRow } from '../../model/risks/risk-report.ts'
 
 /** Also true for a manifest that is too invalid to be read as a workload. */
 export const claimsToBeWorkload = (manifest: Manifest): boolean =>

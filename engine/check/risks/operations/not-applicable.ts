@@ -1,6 +1,6 @@
 /** Says why a workload has no experiment for an operation, or for a part of it. */
 import { podsByWorkload } from '../../../cluster/pod-workloads.ts'
-import { type NotApplicable, OPERATION_NAMES, type OperationName } from '../../model/risk-operations.ts'
+import { type NotApplicable, OPERATION_NAMES, type OperationName } from '../../model/risks/risk-operations.ts'
 import { runningWorkloadsOf } from '../experiment/dependents.ts'
 import type { Experiment, Subject } from '../experiment/experiment.ts'
 import { workloadsOf } from '../experiment/targets.ts'

@@ -1,7 +1,7 @@
 /** An outage of the registries does no harm until a container has to start. */
 
 import { isAlwaysPulled } from '../../../kinds/core/pod/lifecycle.ts'
-import { COINCIDENCES_PER_YEAR } from '../../model/risk-operations.ts'
+import { COINCIDENCES_PER_YEAR } from '../../model/risks/risk-operations.ts'
 import { type RunningWorkload, runningWorkloadsOf } from '../experiment/dependents.ts'
 import type { ExpectationWatch, ExperimentFamily, Subject } from '../experiment/experiment.ts'
 import { suspectsOfSymptom } from '../experiment/suspects/general-watches.ts'

@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
-import { entriesOf } from '../../model/risk-entries.ts'
-import { COINCIDENCES_PER_YEAR } from '../../model/risk-operations.ts'
-import { HARM_TYPES, type HarmType, MAX_QUESTIONS, type RiskCondition } from '../../model/risk-report.ts'
+import { entriesOf } from '../../model/risks/risk-entries.ts'
+import { COINCIDENCES_PER_YEAR } from '../../model/risks/risk-operations.ts'
+import { HARM_TYPES, type HarmType, MAX_QUESTIONS, type RiskCondition } from '../../model/risks/risk-report.ts'
 import type { SuspectSummary, Symptom } from '../run/outcome.ts'
 
 /** A symptom of one experiment, and the suspect that is taken to be its cause. */

@@ -1,8 +1,8 @@
 /** Turns the outcomes of experiments into ranked risks. A symptom is blamed on its first suspect, unless the fix of another one cures it. */
 
 import { checkDocument } from '../../checks/generated-checks.ts'
-import type { ApplicationModel } from '../../model/application-model.ts'
-import type { Occurrence, Risk, RiskInstance } from '../../model/risk-report.ts'
+import type { ApplicationModel } from '../../model/risks/application-model.ts'
+import type { Occurrence, Risk, RiskInstance } from '../../model/risks/risk-report.ts'
 import { entryPointsByWorkload } from '../experiment/dependents.ts'
 import type { CandidateFix } from '../experiment/experiment.ts'
 import type { Outcome, Symptom } from '../run/outcome.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { timesPerYearOf } from '../../model/risk-operations.ts'
+import { timesPerYearOf } from '../../model/risks/risk-operations.ts'
 import { outage } from '../fixtures.ts'
 import { weightOf } from './weight.ts'
 

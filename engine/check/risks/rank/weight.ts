@@ -1,5 +1,5 @@
 /** The formula by which risks are ranked: how often the trigger happens, times the harm. */
-import type { ExperimentResult, Harm } from '../../model/risk-report.ts'
+import type { ExperimentResult, Harm } from '../../model/risks/risk-report.ts'
 
 const HOUR_SECONDS = 3600
 

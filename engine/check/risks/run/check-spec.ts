@@ -1,6 +1,6 @@
 /** Writes an experiment as the `spec` of a Check. */
 import type { JsonObject } from '../../../std/json-value.ts'
-import type { CheckSetup } from '../../model/application-model.ts'
+import type { CheckSetup } from '../../model/risks/application-model.ts'
 import type { Experiment, Watch } from '../experiment/experiment.ts'
 
 /** The fields of an image rule that say to which containers it applies. */

@@ -1,9 +1,9 @@
 /** Measures and compares harm. */
 import { formatDuration } from '../../../std/duration.ts'
 import type { Millis } from '../../../std/time.ts'
-import { isClearlyLonger } from '../../model/harm-id.ts'
-import { HARM_TYPES, type Harm } from '../../model/risk-report.ts'
-import type { TrafficResult } from '../../model/run-metrics.ts'
+import { isClearlyLonger } from '../../model/risks/harm-id.ts'
+import { HARM_TYPES, type Harm } from '../../model/risks/risk-report.ts'
+import type { TrafficResult } from '../../model/runs/run-metrics.ts'
 
 /** The length of a total outage that fails as many requests. */
 const sizeOf = ({ share = 1, duration = 0 }: Harm): Millis => share * duration

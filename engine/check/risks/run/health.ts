@@ -6,8 +6,8 @@ import type { CheckRun } from '../../checks/run/check-run.ts'
 import type { CountPoint } from '../../checks/verdicts/metrics/replica-counts.ts'
 import type { RunWatch } from '../../checks/verdicts/metrics/run-watch.ts'
 import { incidentPeriods, periodOfRun } from '../../checks/verdicts/metrics/traffic-measurements.ts'
-import type { ApplicationModel } from '../../model/application-model.ts'
-import type { Health, HealthTrack } from '../../model/risk-report.ts'
+import type { ApplicationModel } from '../../model/risks/application-model.ts'
+import type { Health, HealthTrack } from '../../model/risks/risk-report.ts'
 
 const MAX_CHANGES = 40
 

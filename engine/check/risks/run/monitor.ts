@@ -24,7 +24,7 @@ import {
   type WorkloadMonitor,
 } from '../../deploy/monitor/tracks.ts'
 import { deployedWorkloadsOf, nodeOf } from '../../deploy/monitor/workload.ts'
-import { TICK } from '../../model/simulated-time.ts'
+import { TICK } from '../../model/runs/simulated-time.ts'
 import { monitoredIn, readyAmong } from '../../rules/scenarios/baseline.ts'
 import type { FailureSpan } from './spans.ts'
 import type { InjectedFault } from './unavoidable.ts'

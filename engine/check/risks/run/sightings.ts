@@ -1,7 +1,7 @@
 /** Gives each harm of a run its suspects, the workloads that suffered it, and the guess on which it may rest. */
 import { podsByWorkload } from '../../../cluster/pod-workloads.ts'
 import { unique } from '../../../std/lists.ts'
-import { titleOf } from '../../model/identity.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import type { Suspect, Watch } from '../experiment/experiment.ts'
 import { failingPathOf, UNKNOWN_CAUSE } from '../experiment/general/complete.ts'
 import { guessBehindHang, guessBehindWait, loadsAssumedNodes } from './guesses.ts'

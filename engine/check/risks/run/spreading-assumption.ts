@@ -1,6 +1,7 @@
 /** No experiment brings replicas together that prefer to be apart, so their survival rests on that preference. */
-import type { OperationName } from '../../model/risk-operations.ts'
-import type { Workload } from '../../model/workload.ts'
+
+import type { Workload } from '../../model/objects/workload.ts'
+import type { OperationName } from '../../model/risks/risk-operations.ts'
 import { forcesReplicasApart, separatesPods } from '../experiment/lost-safeguards.ts'
 
 /** The assumption as a clause, if only a preference or a loose constraint keeps the replicas from being lost together in this operation. */

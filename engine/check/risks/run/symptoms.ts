@@ -2,7 +2,7 @@
  * Decides what becomes of each harm of one run. Several watches see one incident, so a harm is either a symptom of a risk, a consequence
  * of such a symptom, or a doubt that the table states.
  */
-import type { Harm } from '../../model/risk-report.ts'
+import type { Harm } from '../../model/risks/risk-report.ts'
 import { isClearlySmaller } from './harm.ts'
 
 export interface Sighting {

@@ -1,5 +1,5 @@
 /** Decides what one experiment shows about one workload. */
-import type { Harm, TableCell } from '../../model/risk-report.ts'
+import type { Harm, TableCell } from '../../model/risks/risk-report.ts'
 import { byHarm } from './harm.ts'
 
 export interface WorkloadEvidence {

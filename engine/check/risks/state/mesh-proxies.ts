@@ -8,7 +8,7 @@ import type { KubeObject } from '../../../api/object.ts'
 import type { Container } from '../../../api/types.generated.ts'
 import { getObject } from '../../../etcd/store.ts'
 import { jsonMapAt } from '../../../std/json-value.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 import type { Subject } from '../experiment/experiment.ts'
 
 type Keys = Pick<KubeObject['metadata'], 'labels' | 'annotations'>

@@ -2,7 +2,7 @@
 import type { Pod } from '../../../api/types.generated.ts'
 import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
 import { shellQuote } from '../../../std/shell-word.ts'
-import type { RiskCondition } from '../../model/risk-report.ts'
+import type { RiskCondition } from '../../model/risks/risk-report.ts'
 import { faultTargetOf, ownPodTest, podSelectorOf, type SubjectWorkload } from '../experiment/targets.ts'
 
 /** A string literal of CEL. */

@@ -1,9 +1,9 @@
 /** Keeps what the trials of fixes need from a run as plain data, so that the run is not repeated, even if another thread has made it. */
 
 import type { TypedRemedy } from '../../fixes/remedies/remedy.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/remedy.ts'
-import type { Secrets } from '../../model/secrets.ts'
+import type { FieldChange, ObjectAddition, ObjectChange } from '../../model/applications/remedy.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import type { Secrets } from '../../model/objects/secrets.ts'
 import { maskResult } from '../../report/mask/mask-results.ts'
 import type { CandidateFix } from '../experiment/experiment.ts'
 import { remediesOfFix } from '../experiment/suspects/fixes.ts'

@@ -1,7 +1,7 @@
 /** Decides from two runs of one experiment whether a fix has passed its trial. */
 
 import type { StepEffect } from '../../checks/advice/step-effects.ts'
-import type { Harm } from '../../model/risk-report.ts'
+import type { Harm } from '../../model/risks/risk-report.ts'
 import { isClearlySmaller } from '../run/harm.ts'
 
 export interface MeasuredHarm {

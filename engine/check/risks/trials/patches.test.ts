@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
+import { addObject, type ObjectChange, setField } from '../../model/applications/remedy.ts'
 import { aWorkload, SECRETS } from '../../model/fixtures.ts'
-import { addObject, type ObjectChange, setField } from '../../model/remedy.ts'
 import { patchesOf, patchKey, shownPatchOf, type WorkloadFix } from './patches.ts'
 
 const WEB = aWorkload({ spec: 'replicas: 1' })

@@ -9,7 +9,7 @@ import { isMap, type JsonObject, type JsonValue, jsonAtPath, jsonListAt, jsonMap
 import { sum } from '../../../std/lists.ts'
 import { shellWord } from '../../../std/shell-word.ts'
 import { autoscalerOf } from '../../fixes/remedies/related-objects.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import { isNeeded } from '../experiment/dependents.ts'
 import type { Experiment, ExperimentFamily, Observation, Subject, Suspect } from '../experiment/experiment.ts'
 import { kubectlTarget, podSelectorOf } from '../experiment/targets.ts'

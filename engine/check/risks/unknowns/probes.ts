@@ -5,7 +5,7 @@ import { probedRequestOf } from '../../../node/programs/stand-in/probed-request.
 import { formatDuration } from '../../../std/duration.ts'
 import { seconds } from '../../../std/time.ts'
 import { SHALLOW_PROBE_CAVEATS } from '../../fixes/remedies/adjustments.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import { probedPathsOf } from '../../rules/images/application-containers.ts'
 import type { CandidateFix, ExpectationWatch, Suspect } from '../experiment/experiment.ts'
 import { lengthText } from '../experiment/watches.ts'

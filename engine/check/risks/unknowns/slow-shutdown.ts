@@ -4,7 +4,7 @@ import { DEFAULT_GRACE_SECONDS, gracePeriodOf, preStopSleepSeconds } from '../..
 import { parseDuration } from '../../../std/duration.ts'
 import { jsonTextAt } from '../../../std/json-value.ts'
 import { setGracePeriod } from '../../fixes/remedies/shutdown.ts'
-import type { RiskCondition } from '../../model/risk-report.ts'
+import type { RiskCondition } from '../../model/risks/risk-report.ts'
 import type { Experiment, ExperimentFamily } from '../experiment/experiment.ts'
 import { isKnown, mainContainersOf, questionAbout, rolloutOf, type SubjectContainer, someStatus } from './containers.ts'
 import { longWorkEvidenceOf } from './evidence.ts'

@@ -8,8 +8,8 @@ import { secondsAllowedBy } from '../../../kinds/core/pod/lifecycle.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import { jsonMapAt, jsonTextAt } from '../../../std/json-value.ts'
 import { seconds } from '../../../std/time.ts'
-import { ORDINARY_PROGRAM } from '../../model/ordinary-program.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
+import { ORDINARY_PROGRAM } from '../../model/runs/ordinary-program.ts'
 import type { CandidateFix, Experiment, ExperimentFamily, Subject } from '../experiment/experiment.ts'
 import {
   imageStep,

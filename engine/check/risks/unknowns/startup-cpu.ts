@@ -2,7 +2,7 @@
 import { cpuQuantity, milliOf } from '../../../api/quantity-units.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
-import type { CheckSetup } from '../../model/application-model.ts'
+import type { CheckSetup } from '../../model/risks/application-model.ts'
 import type { Experiment, ExperimentFamily, Subject } from '../experiment/experiment.ts'
 import { fixesFor } from '../experiment/suspects/fixes.ts'
 import { canScaleUp, cpuRequestOf, cpuTargetOf, isScaledUp } from './autoscaling.ts'

@@ -2,7 +2,7 @@
 
 import { toleranceOf } from '../../../kinds/core/pod/lifecycle.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
-import { setField } from '../../model/remedy.ts'
+import { setField } from '../../model/applications/remedy.ts'
 import { isNeeded } from '../experiment/dependents.ts'
 import type { Experiment, ExperimentFamily } from '../experiment/experiment.ts'
 import { mainContainersOf, pathStep, type SubjectContainer } from './containers.ts'

@@ -1,7 +1,7 @@
 /** Reads the parts of a chart that the rules of this folder share: its values, and the templates that the user maintains. */
-import type { RenderedRelease } from '../../model/helm-revision.ts'
-import type { FieldPath } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { RenderedRelease } from '../../model/applications/helm-revision.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export interface Scalar {
   readonly path: FieldPath

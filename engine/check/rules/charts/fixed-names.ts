@@ -8,10 +8,10 @@
 import { fixedNameRule } from '../../findings/helm/fixed-name.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { helmEventsOf } from '../../load/steps/helm-steps.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { RenderedRelease } from '../../model/helm-revision.ts'
-import { kindOf, locationIn, nameOf, objectIdOf, titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { RenderedRelease } from '../../model/applications/helm-revision.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { kindOf, locationIn, nameOf, objectIdOf, titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { ownTemplateOf, scalarsIn } from './chart-parts.ts'
 
 /** A chart with one of these extends the cluster itself, and is installed once. */

@@ -13,9 +13,9 @@ import { encodeBase64 } from '../../../std/base64.ts'
 import { releaseTooLargeRule } from '../../findings/helm/release-too-large.ts'
 import { createFinding } from '../../findings/rule.ts'
 import { startOf } from '../../load/files/positions.ts'
-import type { ToolName } from '../../model/delivery.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { RenderedRelease } from '../../model/helm-revision.ts'
+import type { ToolName } from '../../model/applications/delivery.ts'
+import type { RenderedRelease } from '../../model/applications/helm-revision.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 
 const SECRET_LIMIT = 1024 * 1024
 

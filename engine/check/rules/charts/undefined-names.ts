@@ -17,9 +17,9 @@ import type { TemplatePlace } from '../../load/template-analysis/use.ts'
 import { analyzeChart } from '../../load/template-analysis/uses.ts'
 import { misspeltReadsOf } from '../../load/unused-values/misspelt-reads.ts'
 import { leavesOf, startsWith } from '../../load/unused-values/overrides.ts'
-import type { Finding, Place } from '../../model/finding.ts'
-import type { RenderedRelease } from '../../model/helm-revision.ts'
-import { isRemotePath } from '../../model/remote-source.ts'
+import type { RenderedRelease } from '../../model/applications/helm-revision.ts'
+import { isRemotePath } from '../../model/files/remote-source.ts'
+import type { Finding, Place } from '../../model/findings/finding.ts'
 
 type BuiltInMiss = Extract<MissingField, { readonly type: 'not-in-built-in' }>
 

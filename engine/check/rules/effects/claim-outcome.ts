@@ -8,8 +8,8 @@ import { specWithStorageClass } from '../../../kinds/core/persistentvolume/stora
 import { isDefaultStorageClass } from '../../../kinds/storage/storageclass/default-class.ts'
 import type { TimelineEntry } from '../../../search/timeline.ts'
 import type { DataFate } from '../../findings/changes/data-loss-wording.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
 import { type ChangeContext, removalEntry } from './change.ts'
 import { statefulSetSpecOf, templateNamesOf } from './mounts.ts'
 

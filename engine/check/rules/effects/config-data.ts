@@ -9,8 +9,8 @@ import { isMap, jsonAtPath } from '../../../std/json-value.ts'
 import { unique } from '../../../std/lists.ts'
 import { isWithin } from '../../../std/paths.ts'
 import type { ConfigUseType } from '../../findings/changes/stale-config.ts'
-import { type FieldPath, kindOf } from '../../model/identity.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import { type FieldPath, kindOf } from '../../model/objects/identity.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
 import { type ChangeContext, storedIn } from './change.ts'
 
 export interface ChangedData {

@@ -9,8 +9,8 @@ import type { CascadingLoss, OwnerDeleted } from '../../findings/changes/data-lo
 import { createFinding } from '../../findings/rule.ts'
 import { joinNames } from '../../findings/wording.ts'
 import { DATA_OWNERS, type DataOwner } from '../../knowledge/data-owners.ts'
-import { crdSpecOf } from '../../model/as-written.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { crdSpecOf } from '../../model/objects/as-written.ts'
 import {
   builtInKindOf,
   groupOf,
@@ -20,9 +20,9 @@ import {
   nameOf,
   objectIdOf,
   titleOf,
-} from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { writtenMetadata } from '../../model/metadata.ts'
+} from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { writtenMetadata } from '../../model/objects/metadata.ts'
 import { type ChangeContext, effectTimeline, locationOfName, removalEntry } from './change.ts'
 import { claimsFromTemplate, templateNamesOf } from './mounts.ts'
 

@@ -8,9 +8,9 @@ import { counted } from '../../../std/plural.ts'
 import { dataLossRule } from '../../findings/changes/data-loss.ts'
 import { isDataLost } from '../../findings/changes/data-loss-wording.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Finding } from '../../model/finding.ts'
-import { locationIn, titleOf } from '../../model/identity.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { locationIn, titleOf } from '../../model/objects/identity.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
 import {
   type ChangeContext,
   effectTimeline,

@@ -1,7 +1,7 @@
 /** What a change does although it is applied without an error: unreachable volumes, lost data, regenerated passwords and stale configuration. */
 
-import type { AppliedChange } from '../../model/applied-change.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { AppliedChange } from '../../model/applications/applied-change.ts'
+import type { Finding } from '../../model/findings/finding.ts'
 import { changeContextOf } from './change.ts'
 import { changedData } from './config-data.ts'
 import { deletedOwners } from './deleted-owners.ts'

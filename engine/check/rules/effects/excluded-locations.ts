@@ -6,8 +6,8 @@ import { matchesRequirement } from '../../../node/kubelet/lifecycle/admission-pr
 import { unique } from '../../../std/lists.ts'
 import { NODE_NAME } from '../../deploy/setup/placement.ts'
 import { VOLUME_PROVISIONERS } from '../../knowledge/volume-provisioners.ts'
-import type { FieldPath } from '../../model/identity.ts'
-import type { Workload } from '../../model/workload.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
+import type { Workload } from '../../model/objects/workload.ts'
 
 const ZONE_ALIASES = [BETA_ZONE_LABEL, ...VOLUME_PROVISIONERS.flatMap(({ zoneLabel }) => zoneLabel ?? [])]
 

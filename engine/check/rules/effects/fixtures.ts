@@ -1,6 +1,6 @@
 /** Builds an applied change from two lists of objects, for the tests of its effects. */
 
-import { titleOf } from '../../model/identity.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import { applyValid, type Fields, manifestsOf, tracedManifestsOf } from '../fixtures.ts'
 import { effectFindings } from './effects.ts'
 

@@ -5,8 +5,8 @@
 
 import { containersOf } from '../../../api/pod-template.ts'
 import type { StatefulSet, Volume, VolumeMount } from '../../../api/types.generated.ts'
-import { type FieldPath, kindOf, objectIdOf } from '../../model/identity.ts'
-import { isBatchWorkload, type Workload } from '../../model/workload.ts'
+import { type FieldPath, kindOf, objectIdOf } from '../../model/objects/identity.ts'
+import { isBatchWorkload, type Workload } from '../../model/objects/workload.ts'
 import type { ChangeContext } from './change.ts'
 
 export interface WorkloadMount {

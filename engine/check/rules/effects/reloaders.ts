@@ -10,8 +10,8 @@ import { compileRe2 } from '../../../lang/regexp/re2.ts'
 import { isGoTrue } from '../../../std/go-bool.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { RELOADERS } from '../../knowledge/reloaders.ts'
-import { annotationText } from '../../model/metadata.ts'
-import { type DecodedManifest, hasRollouts, type Workload } from '../../model/workload.ts'
+import { annotationText } from '../../model/objects/metadata.ts'
+import { type DecodedManifest, hasRollouts, type Workload } from '../../model/objects/workload.ts'
 import { type ChangeContext, workloadsAfterChange } from './change.ts'
 
 const commaSeparated = (value = ''): readonly string[] => value.split(',').map((item) => item.trim())

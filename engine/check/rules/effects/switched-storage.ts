@@ -19,10 +19,10 @@ import {
 } from '../../findings/changes/data-loss-mounts.ts'
 import { isDataLost } from '../../findings/changes/data-loss-wording.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { baselineIdOf } from '../../model/baseline-id.ts'
-import type { Finding } from '../../model/finding.ts'
-import { kindOf, locationIn, objectIdOf, titleOf } from '../../model/identity.ts'
-import type { DecodedManifest, Workload } from '../../model/workload.ts'
+import { baselineIdOf } from '../../model/findings/baseline-id.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { kindOf, locationIn, objectIdOf, titleOf } from '../../model/objects/identity.ts'
+import type { DecodedManifest, Workload } from '../../model/objects/workload.ts'
 import { type ChangeContext, effectTimeline, writeEntry } from './change.ts'
 import {
   boundVolumeName,

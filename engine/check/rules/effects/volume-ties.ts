@@ -20,8 +20,8 @@ import {
   volumeScopeOf,
 } from '../../deploy/setup/storage-classes.ts'
 import type { VolumeOrigin } from '../../findings/changes/volume-unreachable.ts'
-import type { ManifestIndex } from '../../model/inventory.ts'
-import { type Claim, claimsOf } from '../../model/references.ts'
+import type { ManifestIndex } from '../../model/objects/inventory.ts'
+import { type Claim, claimsOf } from '../../model/objects/references.ts'
 import { alternativesOfTerms, type NodeAlternatives } from './excluded-locations.ts'
 
 export interface VolumeTie {

@@ -3,9 +3,9 @@ import type { Position } from '../../../std/yaml/problem.ts'
 import { referenceFinder } from '../../load/files/kustomize-references.ts'
 import { kustomizationFile } from '../../load/files/source-folders.ts'
 import { fileText } from '../../load/files/text.ts'
-import type { FileTree } from '../../model/file-tree.ts'
-import type { Place } from '../../model/finding.ts'
-import { baseName, join, parentOf } from '../../model/paths.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
+import { baseName, join, parentOf } from '../../model/files/paths.ts'
+import type { Place } from '../../model/findings/finding.ts'
 import type { EmbeddedValue } from './values.ts'
 
 export type StringField = Pick<EmbeddedValue, 'manifest' | 'path' | 'text'>

@@ -1,8 +1,8 @@
 /** The values of a manifest that may be files. */
 import { textOfBase64 } from '../../../std/base64.ts'
 import { jsonAtPath, jsonMapAt } from '../../../std/json-value.ts'
-import { isBuiltIn, kindOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import { isBuiltIn, kindOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 export interface EmbeddedValue {
   readonly manifest: Manifest

@@ -17,10 +17,10 @@ import {
 } from '../../../std/json-value.ts'
 import type { AddressConflictCause } from '../../findings/gitops/address-conflict.ts'
 import { LOAD_BALANCERS } from '../../knowledge/load-balancers.ts'
-import { type FieldPath, groupOf, isBuiltIn, kindOf, namespaceOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { annotationText } from '../../model/metadata.ts'
+import { type FieldPath, groupOf, isBuiltIn, kindOf, namespaceOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { annotationText } from '../../model/objects/metadata.ts'
 
 export interface Claim extends Pick<AddressConflictCause, 'type' | 'address'> {
   /** Claims with the same key conflict, unless they have the same `sharingKey`. */

@@ -5,11 +5,11 @@ import { type PolicyNotEvaluatedCause, policyNotEvaluatedRule } from '../../find
 import { createFinding } from '../../findings/rule.ts'
 import { POLICY_ENGINES } from '../../knowledge/policy-engines.ts'
 import { boundPoliciesIn, isAdmissionPolicyOrBinding } from '../../load/references/admission-policies.ts'
-import type { Application } from '../../model/application.ts'
-import type { Finding } from '../../model/finding.ts'
-import { groupOf, kindOf, locationIn } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { groupOf, kindOf, locationIn } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { type ApplicationFinding, conflictFindings } from './conflicts.ts'
 
 function policyFindings(environment: string, applications: readonly Application[]): readonly ApplicationFinding[] {

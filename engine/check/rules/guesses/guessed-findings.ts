@@ -1,18 +1,18 @@
 /**
- * Gives a doubt to each error that rests on a guess (see `model/guess.ts`). An error that also occurs if the
+ * Gives a doubt to each error that rests on a guess (see `model/applications/guess.ts`). An error that also occurs if the
  * guess is wrong does not rest on it.
  */
 import { jsonEquals } from '../../../std/json-value.ts'
 import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
 import { downgradeBlankValueError } from '../../load/helm/chart-defaults.ts'
 import { standInGuesses } from '../../load/prepare/stand-in-guesses.ts'
-import type { Application } from '../../model/application.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import { type Finding, type Gap, placeText } from '../../model/finding.ts'
-import { withDoubts } from '../../model/grade.ts'
-import { failsToBuild, type Guess } from '../../model/guess.ts'
-import { titleOf } from '../../model/identity.ts'
-import { baseName, parentOf } from '../../model/paths.ts'
+import type { Application } from '../../model/applications/application.ts'
+import { failsToBuild, type Guess } from '../../model/applications/guess.ts'
+import { baseName, parentOf } from '../../model/files/paths.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import { type Finding, type Gap, placeText } from '../../model/findings/finding.ts'
+import { withDoubts } from '../../model/findings/grade.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 
 /** Whether the problem also occurs in `other`, which is the application under another reading. */
 export type OccursIn = (other: Application, finding: Finding, renamesObjects?: boolean) => boolean

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { checkFiles } from '../../../../tests/helpers/check-files.ts'
 import { formatYaml } from '../../../std/yaml.ts'
-import { guessesOf } from '../../model/grade.ts'
+import { guessesOf } from '../../model/findings/grade.ts'
 import { exitCodeOf } from '../../report/results/exit-code.ts'
 import { allFindings } from '../../report/results/findings.ts'
 

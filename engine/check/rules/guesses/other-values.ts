@@ -10,11 +10,11 @@
 
 import { isDanglingReference } from '../../findings/cluster/lack.ts'
 import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { Config } from '../../model/config.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import { type Finding, isError, placeText } from '../../model/finding.ts'
-import { withDoubts } from '../../model/grade.ts'
+import type { Config } from '../../model/applications/config.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import { type Finding, isError, placeText } from '../../model/findings/finding.ts'
+import { withDoubts } from '../../model/findings/grade.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import { severitySettingOf } from '../configured-severity.ts'
 import type { OtherValue, OtherValues, Variable } from './variables.ts'
 

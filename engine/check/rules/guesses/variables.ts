@@ -18,11 +18,11 @@ import {
   otherNamespacesOf,
 } from '../../load/install-target/other-namespaces.ts'
 import { otherReleaseNamesOf } from '../../load/install-target/other-release-names.ts'
-import type { Application, InstallTarget } from '../../model/application.ts'
-import type { Doubt } from '../../model/doubt.ts'
-import type { Environment } from '../../model/environment.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Application, InstallTarget } from '../../model/applications/application.ts'
+import type { Environment } from '../../model/applications/environment.ts'
+import type { Doubt } from '../../model/findings/doubt.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** What differs from kubefold's own choices. */
 export interface OtherValues extends InstallTarget {

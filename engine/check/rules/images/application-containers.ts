@@ -16,9 +16,9 @@ import { workloadOf } from '../../../kinds/core/pod/workload-title.ts'
 import { portsNamedBy } from '../../../node/programs/stand-in/ports.ts'
 import { isLoopback } from '../../../std/host.ts'
 import { distinctBy } from '../../../std/lists.ts'
-import { indexManifests } from '../../model/inventory.ts'
-import type { Manifest } from '../../model/manifest.ts'
-import { lookupKey } from '../../model/workload.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
+import { lookupKey } from '../../model/objects/workload.ts'
 
 export interface ApplicationContainer {
   /** `Deployment shop/web` */

@@ -8,7 +8,7 @@ import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { closestName } from '../../../std/did-you-mean.ts'
 import { unique } from '../../../std/lists.ts'
 import type { UnusedRule } from '../../findings/config/invalid-traffic.ts'
-import { baseName } from '../../model/paths.ts'
+import { baseName } from '../../model/files/paths.ts'
 import { ruleOfImage } from './application-containers.ts'
 
 /** An image, and the container that runs it. Without a name, that may be any container. */

@@ -11,9 +11,9 @@ import { MAX_CHAINED_CALLS, pathKeyFor } from '../../../traffic/paths.ts'
 import { invalidConfigRule } from '../../findings/config/invalid-config.ts'
 import type { MisusedTrafficField, TrafficMistake } from '../../findings/config/invalid-traffic.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Config } from '../../model/config.ts'
-import type { Finding } from '../../model/finding.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Config } from '../../model/applications/config.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import {
   type ApplicationContainer,
   applicationContainers,

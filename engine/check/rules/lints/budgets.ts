@@ -3,8 +3,8 @@
 import type { Deployment, Pod, PodDisruptionBudget } from '../../../api/types.generated.ts'
 import { hasLimit } from '../../../kinds/policy/poddisruptionbudget/limit.ts'
 import { scaledIntOrString } from '../../../std/int-or-string.ts'
-import { originalOf } from '../../model/applied-manifest.ts'
-import { asWritten } from '../../model/as-written.ts'
+import { originalOf } from '../../model/objects/applied-manifest.ts'
+import { asWritten } from '../../model/objects/as-written.ts'
 import type { IndexedLintInput, ReplicatedObject } from './input/indexed-input.ts'
 import { isReplicated } from './input/subjects.ts'
 

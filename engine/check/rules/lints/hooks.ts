@@ -7,7 +7,7 @@
 import type { Job } from '../../../api/types.generated.ts'
 import { HELM_HOOK_DELETE_POLICY_ANNOTATION } from '../../../api/well-known-names.ts'
 import { deletePoliciesOf, isHook, phasesOf } from '../../load/argocd/annotations.ts'
-import { annotationText, writtenMetadata } from '../../model/metadata.ts'
+import { annotationText, writtenMetadata } from '../../model/objects/metadata.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
 import { hasTimeToLive } from './lifecycle.ts'
 

@@ -2,7 +2,7 @@
 
 import { didYouMean } from '../../../std/did-you-mean.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { LintSelection } from '../../model/config.ts'
+import type { LintSelection } from '../../model/applications/config.ts'
 import { ADDRESSES } from './addresses.ts'
 import { AVAILABILITY } from './availability.ts'
 import { BIND_ADDRESSES } from './bind-addresses.ts'

@@ -13,7 +13,7 @@ import { warningEventsByUid } from '../../../diagnosis/readiness/pod-problems.ts
 import { getOwn } from '../../../std/own.ts'
 import { milliValueOfQuantity, quantityOf } from '../../../std/quantity.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
-import { ADMINISTRATOR } from '../../model/api-access.ts'
+import { ADMINISTRATOR } from '../../model/applications/api-access.ts'
 import { storedObjects } from './input/lint-input.ts'
 
 export function sendRequest(world: World, method: 'POST' | 'PATCH', path: string, body: unknown): World {

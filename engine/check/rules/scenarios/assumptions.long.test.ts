@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { deploy } from '../../deploy/cluster/deploy.ts'
 import { deployedWorkloadsOf } from '../../deploy/monitor/workload.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { autoscaler, configMap, deployment, manifestsOf, service } from '../fixtures.ts'
 import { scenarioAssumptions } from './assumptions.ts'
 import { establishBaseline } from './baseline.ts'

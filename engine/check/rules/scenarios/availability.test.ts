@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { TICK } from '../../model/simulated-time.ts'
+import { TICK } from '../../model/runs/simulated-time.ts'
 import { inNamespace, service } from '../fixtures.ts'
 import { judgeAvailability } from './availability.ts'
 import { stallOf } from './fixtures.ts'

@@ -25,7 +25,7 @@ import {
 } from '../../deploy/monitor/symptoms.ts'
 import { abridged, outageEntries, timelineSinceStart } from '../../deploy/monitor/timeline.ts'
 import { type Outage, seriesOf, type Track, type WorkloadMonitor } from '../../deploy/monitor/tracks.ts'
-import { durationText, TICK } from '../../model/simulated-time.ts'
+import { durationText, TICK } from '../../model/runs/simulated-time.ts'
 import {
   type LocatedCause,
   type Observation,

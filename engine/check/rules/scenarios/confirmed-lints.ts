@@ -5,7 +5,7 @@
 import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'
 import type { DeployedWorkload } from '../../deploy/monitor/workload.ts'
 import { isCertainOutage } from '../../findings/scenarios/disruption-cause.ts'
-import { type Finding, type Place, placeText } from '../../model/finding.ts'
+import { type Finding, type Place, placeText } from '../../model/findings/finding.ts'
 import type { LocatedCause } from './experiment.ts'
 
 export interface ConfirmedLint {

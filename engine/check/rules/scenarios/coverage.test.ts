@@ -4,7 +4,7 @@ import { deployment } from '../../../../tests/helpers/check-fixtures.ts'
 import { deploy } from '../../deploy/cluster/deploy.ts'
 import { scenarioCoverageLines } from '../../findings/scenarios/coverage-text.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { runScenarios } from './run.ts'
 
 test('scenarios say which of their possible targets they tried', () => {

@@ -9,9 +9,9 @@ import type { Millis } from '../../../std/time.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import type { MonitoredWorkload } from '../../deploy/monitor/tracks.ts'
 import type { DeployedWorkload } from '../../deploy/monitor/workload.ts'
-import type { Gap, NamedCause, Place } from '../../model/finding.ts'
-import type { FieldPath } from '../../model/identity.ts'
-import type { ReplicaSeries } from '../../model/scenario-result.ts'
+import type { Gap, NamedCause, Place } from '../../model/findings/finding.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
+import type { ReplicaSeries } from '../../model/runs/scenario-result.ts'
 
 /** The steady state from which every experiment starts. */
 export interface ScenarioBaseline {

@@ -36,7 +36,7 @@ import {
   startMonitor,
   type Track,
 } from '../../deploy/monitor/tracks.ts'
-import { durationText, TICK } from '../../model/simulated-time.ts'
+import { durationText, TICK } from '../../model/runs/simulated-time.ts'
 import { type Experiment, judgeAvailability } from './availability.ts'
 import { nodeDomains } from './domains.ts'
 import { drain } from './drain.ts'

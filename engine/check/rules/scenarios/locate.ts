@@ -11,8 +11,8 @@ import type { OutageCause, WorkloadOutage } from '../../../diagnosis/outages/out
 import { titleOfReference } from '../../../diagnosis/outages/titles.ts'
 import type { Track } from '../../deploy/monitor/tracks.ts'
 import { type DeployedWorkload, declaredReplicas } from '../../deploy/monitor/workload.ts'
-import type { Place } from '../../model/finding.ts'
-import { namedCause } from '../../model/named-cause.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import { namedCause } from '../../model/findings/named-cause.ts'
 import { type LocatedCause, placeInWorkload, type ScenarioBaseline } from './experiment.ts'
 
 /** The healthy cluster before a disruption, and the cluster in which the symptom shows. */

@@ -18,7 +18,7 @@ import {
 } from '../../deploy/monitor/tracks.ts'
 import { nodeOf } from '../../deploy/monitor/workload.ts'
 import { describeDisruptionCause } from '../../findings/scenarios/disruption-cause.ts'
-import type { Gap } from '../../model/finding.ts'
+import type { Gap } from '../../model/findings/finding.ts'
 import { type Experiment, judgeAvailability, stallProblem } from './availability.ts'
 import { allZones, nodeDomains, zoneDomains } from './domains.ts'
 import {

@@ -23,8 +23,8 @@ import {
   type WorkloadMonitor,
 } from '../../deploy/monitor/tracks.ts'
 import { isReadyReplica, nodeOf } from '../../deploy/monitor/workload.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { Place } from '../../model/finding.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import { type Experiment, judgeAvailability, stallProblem } from './availability.ts'
 import { BLOCKED_BY_OTHER_WORKLOAD, blockedProblems } from './drain.ts'
 import {

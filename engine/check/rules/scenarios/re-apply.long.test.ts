@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { deploy } from '../../deploy/cluster/deploy.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { autoscaler, deployment, factsOfEach, manifestsOf, statefulSet } from '../fixtures.ts'
 import { runScenarios } from './run.ts'
 import '../../../parts/index.ts'

@@ -23,8 +23,8 @@ import {
   type Track,
 } from '../../deploy/monitor/tracks.ts'
 import { type DeployedWorkload, isReadyReplica, nodeOf } from '../../deploy/monitor/workload.ts'
-import { hookEvents } from '../../model/hooks.ts'
-import { hasRollouts } from '../../model/workload.ts'
+import { hookEvents } from '../../model/objects/hooks.ts'
+import { hasRollouts } from '../../model/objects/workload.ts'
 import { type Experiment, isReplaced, judgeAvailability, stallProblem } from './availability.ts'
 import type { Observation, Progress, ScenarioBaseline, ScenarioRun } from './experiment.ts'
 import { locateCause } from './locate.ts'

@@ -22,15 +22,15 @@ import { scenarioNodeUpgradeRule } from '../../findings/scenarios/scenario-node-
 import { scenarioReApplyRule } from '../../findings/scenarios/scenario-re-apply.ts'
 import { scenarioRolloutRule } from '../../findings/scenarios/scenario-rollout.ts'
 import { scenarioZoneLossRule } from '../../findings/scenarios/scenario-zone-loss.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { Finding } from '../../model/finding.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
 import {
   type ReplicaSeries,
   SCENARIO_NAMES,
   type ScenarioName,
   type ScenarioResult,
   type WorkloadOutcome,
-} from '../../model/scenario-result.ts'
+} from '../../model/runs/scenario-result.ts'
 import { scenarioAssumptions } from './assumptions.ts'
 import { type Excluded, establishBaseline } from './baseline.ts'
 import { type ConfirmedLint, lintsConfirmedBy, lintsPredicting } from './confirmed-lints.ts'

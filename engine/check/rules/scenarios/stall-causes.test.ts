@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { describeDisruptionCause } from '../../findings/scenarios/disruption-cause.ts'
-import { severityOf } from '../../model/grade.ts'
+import { severityOf } from '../../model/findings/grade.ts'
 import { claim, container, deployment, factsOf, mountingClaim, statefulSet } from '../fixtures.ts'
 import { causeOfSymptom, podEvent, stallOf } from './fixtures.ts'
 import '../../../parts/index.ts'

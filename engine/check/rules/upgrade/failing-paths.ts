@@ -23,9 +23,9 @@ import { byTitle } from '../../deploy/upgrade/prerequisites.ts'
 import { upgradeOutageRule } from '../../findings/changes/upgrade-outage.ts'
 import { isLastingCallFailure } from '../../findings/changes/upgrade-outage-reasons.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Assumption } from '../../model/assumption.ts'
-import type { Finding } from '../../model/finding.ts'
-import { kindOf, locationIn, nameOf, titleOf } from '../../model/identity.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import type { Assumption } from '../../model/objects/assumption.ts'
+import { kindOf, locationIn, nameOf, titleOf } from '../../model/objects/identity.ts'
 import { objectsProvidedElsewhere } from './outages.ts'
 
 const describesCalls = ({ monitor }: SimulatedUpgrade): boolean =>

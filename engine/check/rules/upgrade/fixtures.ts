@@ -2,8 +2,8 @@
 
 import { deployedWorkloadsOf } from '../../deploy/monitor/workload.ts'
 import type { SimulatedUpgrade } from '../../deploy/upgrade/attempt.ts'
-import { titleOf } from '../../model/identity.ts'
-import { indexManifests } from '../../model/inventory.ts'
+import { titleOf } from '../../model/objects/identity.ts'
+import { indexManifests } from '../../model/objects/inventory.ts'
 import { applyValid, deployment, type Fields, service, tracedManifestsOf } from '../fixtures.ts'
 
 export const WEB = 'Deployment default/web'

@@ -16,8 +16,8 @@ import { type AddressAvailability, type Interruption, isBrief } from '../../depl
 import type { SimulatedUpgrade } from '../../deploy/upgrade/attempt.ts'
 import { isExpectedDowntime, type OutageReason } from '../../findings/changes/upgrade-outage-reasons.ts'
 import { possibleCreator } from '../../load/references/operators.ts'
-import type { Place } from '../../model/finding.ts'
-import { type FieldPath, titleOf } from '../../model/identity.ts'
+import type { Place } from '../../model/findings/finding.ts'
+import { type FieldPath, titleOf } from '../../model/objects/identity.ts'
 import { placeInWorkload } from '../scenarios/experiment.ts'
 
 /** The reason for an outage, with the object and the field that hold it. */

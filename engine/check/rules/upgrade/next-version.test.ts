@@ -5,7 +5,7 @@ import { packChart } from '../../../helm/archive.ts'
 import { loadChart } from '../../../helm/chart/chart.ts'
 import { bytesIn } from '../../../std/ustar.ts'
 import { deployment, load } from '../../load/discovery/fixtures.ts'
-import { DEFAULT_CONFIG } from '../../model/config.ts'
+import { DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import { checkApplication } from '../../plain-check/application.ts'
 
 const HEAD = '{apiVersion: v2, name: shop, version: 1.0.0, appVersion: v2.9}'

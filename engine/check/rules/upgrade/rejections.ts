@@ -6,10 +6,10 @@
 import type { SimulatedUpgrade } from '../../deploy/upgrade/attempt.ts'
 import { errorsAbout, failingObjectsIn, failingObjectsInBoth } from '../../deploy/upgrade/revision.ts'
 import { asRenderRejection, asUpgradeRejection } from '../../findings/changes/upgrade-rejected.ts'
-import type { Application } from '../../model/application.ts'
-import type { DeliveryFailure } from '../../model/delivered.ts'
-import type { Finding } from '../../model/finding.ts'
-import { titleOf } from '../../model/identity.ts'
+import type { Application } from '../../model/applications/application.ts'
+import type { DeliveryFailure } from '../../model/applications/delivered.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { titleOf } from '../../model/objects/identity.ts'
 import { changeTimeline } from './timeline.ts'
 
 export interface Rejections {

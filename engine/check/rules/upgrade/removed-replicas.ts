@@ -3,9 +3,9 @@ import { jsonAtPath } from '../../../std/json-value.ts'
 import type { SimulatedUpgrade } from '../../deploy/upgrade/attempt.ts'
 import { replicasRemovedRule } from '../../findings/changes/replicas-removed.ts'
 import { createFinding } from '../../findings/rule.ts'
-import type { Finding } from '../../model/finding.ts'
-import { locationIn, titleOf } from '../../model/identity.ts'
-import type { Manifest } from '../../model/manifest.ts'
+import type { Finding } from '../../model/findings/finding.ts'
+import { locationIn, titleOf } from '../../model/objects/identity.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 
 const setsReplicas = ({ object }: Manifest): boolean => typeof jsonAtPath(object, 'spec', 'replicas') === 'number'
 

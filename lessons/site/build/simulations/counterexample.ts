@@ -3,7 +3,7 @@
 import { withoutChecks } from '#engine/check/checks/inputs/inputs.ts'
 import { runCheck } from '#engine/check/checks/run-check.ts'
 import { readManifests } from '#engine/check/load/files/read-manifests.ts'
-import type { CheckResult } from '#engine/check/model/check-result.ts'
+import type { CheckResult } from '#engine/check/model/results/check-result.ts'
 import { bundledEnvironment } from '#engine/library/check-controllers.ts'
 import { memoizeByString } from '#engine/std/cache.ts'
 import '#engine/parts/index.ts'

@@ -2,7 +2,7 @@
  * The simulations of the site's build. Each is a pure function of the text at a path (input.ts).
  * They are the first frames and the openings of figures, the home page's shop and promise, and the gallery's Checks.
  */
-import type { CheckResult } from '#engine/check/model/check-result.ts'
+import type { CheckResult } from '#engine/check/model/results/check-result.ts'
 import type { Figure } from '../../features/figures/file/figure.ts'
 import { loadFigure } from '../../features/figures/load.ts'
 import { recordOpening } from '../../features/figures/opening/record.ts'

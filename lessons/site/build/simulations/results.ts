@@ -1,5 +1,5 @@
 /** The results of simulations, for the pages. In a build, `scripts/site-simulations/` has stored them in the cache first. */
-import type { CheckResult } from '#engine/check/model/check-result.ts'
+import type { CheckResult } from '#engine/check/model/results/check-result.ts'
 import { lazyTable } from '#engine/std/cache.ts'
 import { figureFileNamed } from '../../features/figures/catalogue.ts'
 import type { StillFigure } from '../../features/figures/view/LiveFigure.tsx'

@@ -1,7 +1,7 @@
 /** Shows the run in which a task of an exercise fails. After the learner's next action, it offers to repeat it. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import styles from '#shared/player/player.css?inline'
 import { Player } from '#shared/player/player.ts'
 import { queriesOf } from '../../session/cluster-worker.ts'

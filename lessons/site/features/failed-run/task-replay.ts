@@ -1,5 +1,5 @@
 /** Repeats, one fact at a time, the run in which a task of an exercise has failed. */
-import type { PropertyState } from '#engine/check/model/recorded-run.ts'
+import type { PropertyState } from '#engine/check/model/runs/recorded-run.ts'
 import type { Fact } from '#engine/cluster/fact.ts'
 import type { History } from '#engine/cluster/history.ts'
 import { withoutInternet } from '#engine/cluster/internet.ts'

@@ -7,7 +7,7 @@ import { untranslated } from '#engine/check/checks/playback/properties/phrases.t
 import { framedMoments } from '#engine/check/checks/playback/record/moments.ts'
 import { stepLabel } from '#engine/check/checks/playback/story/labels.ts'
 import { tellStory } from '#engine/check/checks/playback/story/story.ts'
-import type { Marker, PropertyState, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
+import type { Marker, PropertyState, RecordedRun, Sentence } from '#engine/check/model/runs/recorded-run.ts'
 import type { History } from '#engine/cluster/history.ts'
 import { withoutInternet } from '#engine/cluster/internet.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'

@@ -7,7 +7,7 @@
  */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { Language } from '../../platform/language.ts'
 import { sendCommand } from '../../session/cluster-worker.ts'
 import { getState } from '../../session/state.ts'

@@ -1,5 +1,5 @@
 /** What the Invariants tab asks the cluster's worker. */
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { HOME } from '#engine/cluster/terminal/terminal.ts'
 import { terminalOf } from '#engine/cluster/world.ts'
 import { hasSorted } from '#engine/std/sorted.ts'

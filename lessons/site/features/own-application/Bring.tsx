@@ -1,7 +1,7 @@
 /** The first step: the learner brings files or takes the template, and chooses one of their Services. */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { Files } from '#exercises/promises/task.ts'
 import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'

@@ -1,7 +1,7 @@
 /** The second step: the learner reads the Check, and may edit it. The manifests can be edited too, because they may not start yet. */
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'
 import type { Language } from '../../platform/language.ts'

@@ -1,7 +1,7 @@
 /** The third step: the stages that every promise has, on the learner's files. */
 import type { ComponentChildren, JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { bilingual } from '#engine/std/bilingual.ts'
 import type { PromiseTask } from '#exercises/promises/task.ts'
 import { Card } from '#shared/player/card.ts'

@@ -7,7 +7,7 @@
  */
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import { Surface } from '../promises/Surface.tsx'
 import { Bring } from './Bring.tsx'

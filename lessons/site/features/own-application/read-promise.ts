@@ -1,8 +1,8 @@
 /** Reads the learner's Check as a promise, or says what keeps it from being played. It runs in a worker. */
 
 import { deploySource } from '#engine/check/checks/playback/deployed-source.ts'
-import { type Finding, headline, isError } from '#engine/check/model/finding.ts'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import { type Finding, headline, isError } from '#engine/check/model/findings/finding.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { DEFAULT_SEED } from '#engine/check/terminal/run-options.ts'
 import { bundledEnvironment } from '#engine/library/check-controllers.ts'
 import { budgetOf } from '#exercises/promises/read.ts'

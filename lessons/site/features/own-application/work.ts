@@ -6,7 +6,7 @@
  * was attacked, as `.before-repair/deploy/app.yaml`. One draft for both means that an import cannot mix two applications.
  */
 import { useEffect, useState } from 'preact/hooks'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { Files } from '#exercises/promises/task.ts'
 import { draftStore, loadDraft, saveDraft } from '../workbench/drafts.ts'
 

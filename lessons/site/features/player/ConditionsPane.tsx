@@ -5,7 +5,7 @@
  */
 import type { JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
-import type { PropertyTrack } from '#engine/check/model/recorded-run.ts'
+import type { PropertyTrack } from '#engine/check/model/runs/recorded-run.ts'
 import { ConditionInput } from '../conditions/ConditionInput.tsx'
 import type { ConditionError } from '../conditions/errors.ts'
 import { useAnswer } from './connection.ts'

@@ -1,9 +1,9 @@
 /** The player with a simulator behind it. A given run is shown at once, and the worker starts with the first question about it. */
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
-import type { RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
-import type { RunView } from '#engine/check/model/run-link.ts'
-import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
+import type { RecordedRun, RunOrigin } from '#engine/check/model/runs/recorded-run.ts'
+import type { RunView } from '#engine/check/model/runs/run-link.ts'
+import type { CheckSource, RunPlan } from '#engine/check/model/runs/run-plan.ts'
 import { Player, type PlayerProps } from '#shared/player/player.ts'
 import type { Language } from '../../platform/language.ts'
 import { type Connection, useConnection } from './connection.ts'

@@ -6,7 +6,7 @@
  */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/run-link.ts'
+import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/runs/run-link.ts'
 import { linkFor } from '#shared/share-link.ts'
 import { pathTo } from '../../platform/paths.ts'
 import { fileList, LONG_LINK_LENGTH, MAX_LINK_LENGTH } from '../../session/share.ts'

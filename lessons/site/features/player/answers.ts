@@ -10,10 +10,10 @@ import {
   sourceOptionsOf,
   type Unplayable,
 } from '#engine/check/checks/playback/source.ts'
-import { headline } from '#engine/check/model/finding.ts'
-import type { Cure, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/recorded-run.ts'
-import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
-import type { Secrets } from '#engine/check/model/secrets.ts'
+import { headline } from '#engine/check/model/findings/finding.ts'
+import type { Secrets } from '#engine/check/model/objects/secrets.ts'
+import type { Cure, PropertyTrack, RecordedRun, Sentence } from '#engine/check/model/runs/recorded-run.ts'
+import type { CheckSource, RunPlan } from '#engine/check/model/runs/run-plan.ts'
 import { maskSource } from '#engine/check/report/mask/mask-source.ts'
 import { complete } from '#engine/cluster/terminal/completion.ts'
 import { SECOND_TERMINAL } from '#engine/cluster/terminal/second-terminal.ts'

@@ -1,7 +1,7 @@
 /** A run with the faults that a reader could add to it. */
 
 import type { Playback, PossibleFault } from '#engine/check/checks/playback/play.ts'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import { FAULT_DEFINITIONS } from '#engine/search/faults/definitions.ts'
 import type { TargetType } from '#engine/search/faults/fault.ts'
 import type { Millis } from '#engine/std/time.ts'

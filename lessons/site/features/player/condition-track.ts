@@ -1,5 +1,5 @@
 /** Turns the values of a reader's condition into a track. A value that is neither true nor false is shown, and not judged. */
-import type { PropertyState, PropertyTrack } from '#engine/check/model/recorded-run.ts'
+import type { PropertyState, PropertyTrack } from '#engine/check/model/runs/recorded-run.ts'
 
 interface FrameValue {
   readonly text: string

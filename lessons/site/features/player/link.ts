@@ -1,6 +1,6 @@
 /** Reads a link to the player. This checks what the page itself reads, and the worker validates the source and the plan in full. */
 
-import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/run-link.ts'
+import { RUN_LINK_VERSION, type RunLink } from '#engine/check/model/runs/run-link.ts'
 import type { Unreadable } from '#engine/cluster/history.ts'
 import { isRecord } from '#engine/std/json-value.ts'
 import { type LinkRefusal, unpackLink } from '#shared/unpack-link.ts'

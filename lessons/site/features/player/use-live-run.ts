@@ -1,8 +1,8 @@
 /** The run that a live player shows: the given one, with the reader's edits, the fix and further conditions. */
 import { useMemo, useState } from 'preact/hooks'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { FaultEdit, RunView } from '#engine/check/model/run-link.ts'
-import type { RunPlan } from '#engine/check/model/run-plan.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import type { FaultEdit, RunView } from '#engine/check/model/runs/run-link.ts'
+import type { RunPlan } from '#engine/check/model/runs/run-plan.ts'
 import { lastFrameOf, openingFrame } from '#shared/player/run.ts'
 import type { Fix } from './answers.ts'
 import { type Ask, type Connection, useAnswer } from './connection.ts'

@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import type { PropertyTrack } from '#engine/check/model/recorded-run.ts'
+import type { PropertyTrack } from '#engine/check/model/runs/recorded-run.ts'
 import type { Pane } from '#shared/player/card.ts'
 import { lazyComponent } from '../../ui/lazy-component.tsx'
 import type { ConditionError } from '../conditions/errors.ts'

@@ -1,8 +1,8 @@
 /** The cluster runs, and the learner causes faults by clicking its parts. */
 import type { ComponentChildren, JSX } from 'preact'
 import { useMemo, useRef } from 'preact/hooks'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import type { PlannedFault } from '#engine/check/model/runs/run-plan.ts'
 import { unique } from '#engine/std/lists.ts'
 import type { Drawing } from '#shared/drawing/model.ts'
 import { prose } from '#shared/markup.ts'

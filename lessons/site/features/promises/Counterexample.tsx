@@ -1,7 +1,7 @@
 /** Plays a run that breaks a promise. */
 import type { ComponentChildren, JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { PlayerProps } from '#shared/player/player.ts'
 import { headlineOf } from '#shared/player/story.ts'
 import { PLAYER_STRINGS } from '#shared/player/strings.ts'

@@ -1,7 +1,7 @@
 /** A promise outside of a lesson. It stores nothing, renders on a server, and starts no worker until the reader comes near. */
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { PlannedFault } from '#engine/check/model/runs/run-plan.ts'
 import type { AttackedRun } from '../player/attacked-run.ts'
 import { useConnection } from '../player/connection.ts'
 import { Contest, type Turn } from './Contest.tsx'

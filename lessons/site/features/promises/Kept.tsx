@@ -5,7 +5,7 @@
  */
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { PlannedFault } from '#engine/check/model/runs/run-plan.ts'
 import { unique } from '#engine/std/lists.ts'
 import { prose } from '#shared/markup.ts'
 import { Card } from '#shared/player/card.ts'

@@ -1,5 +1,5 @@
 /** Tells a learner what a run has broken. The promise keeps its place in the title, so a guard is introduced in a sentence. */
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import { brokenPropertyOf } from '#shared/player/run.ts'
 import type { Language } from '../../platform/language.ts'
 import { PROMISE_STRINGS } from './strings.ts'

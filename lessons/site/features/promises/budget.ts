@@ -1,5 +1,5 @@
 /** Keeps an attack by hand within the bound of the search. */
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { PlannedFault } from '#engine/check/model/runs/run-plan.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
 

@@ -1,6 +1,6 @@
 /** Puts the words of a promise's author into a run, in place of the labels that the recording derives from the conditions. */
-import type { MeasuredValue, PropertyState, PropertyTrack, RecordedRun } from '#engine/check/model/recorded-run.ts'
-import { measureOf } from '#engine/check/model/run-measure.ts'
+import type { MeasuredValue, PropertyState, PropertyTrack, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import { measureOf } from '#engine/check/model/runs/run-measure.ts'
 import type { PromiseChart } from '#exercises/promises/task.ts'
 
 const withValues = (

@@ -1,6 +1,6 @@
 /** How the time of an attack moves. It waits wherever the learner has something to decide or to read, so the learner need not be quick. */
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import type { PlannedFault } from '#engine/check/model/runs/run-plan.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
 import { type Axis, axisOf, instantOf } from '#shared/player/axis.ts'

@@ -1,6 +1,6 @@
 /** Records the runs of an attack by hand, and keeps the latest ones, so that a move that was foreseen shows at once. */
 import { useEffect } from 'preact/hooks'
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { PlannedFault } from '#engine/check/model/runs/run-plan.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { AttackedRun } from '../player/attacked-run.ts'
 import type { Connection } from '../player/connection.ts'

@@ -1,7 +1,7 @@
 /** What the views of a promise share. */
 import type { ComponentChildren } from 'preact'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { AttackBudget, PromiseChart, PromiseTask } from '#exercises/promises/task.ts'
 import type { CardProps } from '#shared/player/card.ts'
 import type { Connection } from '../player/connection.ts'

@@ -1,6 +1,6 @@
 /** A search for a case that breaks a promise. */
 import type { JSX } from 'preact'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { sum } from '#engine/std/lists.ts'
 import type { PromiseVerdict } from '#exercises/promises/task.ts'
 import type { CardProps } from '#shared/player/card.ts'

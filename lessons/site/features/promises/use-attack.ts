@@ -1,7 +1,7 @@
 /** The state of an attack by hand. The run of the faults so far is played, and a move adds a fault at the cursor. */
 import { useMemo, useState } from 'preact/hooks'
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import type { PlannedFault } from '#engine/check/model/runs/run-plan.ts'
 import type { Millis } from '#engine/std/time.ts'
 import type { AttackBudget } from '#exercises/promises/task.ts'
 import { type Axis, frameAtInstant } from '#shared/player/axis.ts'

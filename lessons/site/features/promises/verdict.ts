@@ -1,6 +1,6 @@
 /** What the badge of a promise says while an attack is played. */
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
-import { stateAt } from '#engine/check/model/run-frames.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
+import { stateAt } from '#engine/check/model/runs/run-frames.ts'
 import type { CardProps } from '#shared/player/card.ts'
 import { propertyStateAt } from '#shared/player/run.ts'
 import { PLAYER_STRINGS } from '#shared/player/strings.ts'

@@ -1,6 +1,6 @@
 /** The learner's work on promises, in localStorage. It is exported, imported and erased with the progress. */
 
-import type { PlannedFault } from '#engine/check/model/run-plan.ts'
+import type { PlannedFault } from '#engine/check/model/runs/run-plan.ts'
 import { jsonEquals } from '#engine/std/json-value.ts'
 import { type Files, isRepair, PROMISES_VERSION, promiseIdOf } from '#exercises/promises/task.ts'
 import { defineStore, fieldsOf, type Store } from '../../platform/define-store.ts'

@@ -1,6 +1,6 @@
 /** The player for the chosen run of a Check, and the buttons that lead to its counterexamples. */
 import type { JSX } from 'preact'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { Language } from '../../platform/language.ts'
 import { useLazyModule } from '../../platform/use-lazy-module.ts'
 import type { CheckProgress, ShownPlayback } from './state.ts'

@@ -1,7 +1,7 @@
 /** One square for each run. The squares are a single tab stop, and the arrow keys move between them. */
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { RunPlan } from '#engine/check/model/run-plan.ts'
+import type { RunPlan } from '#engine/check/model/runs/run-plan.ts'
 import { MAX_SHOWN_RUNS, type Round, type ShownRun } from './state.ts'
 import { planText, type SearchStrings } from './strings.ts'
 

@@ -1,7 +1,7 @@
 /** Shows a search as it goes: its runs and its verdict, or the player with its counterexample. */
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
+import type { CheckSource, RunPlan } from '#engine/check/model/runs/run-plan.ts'
 import { sum } from '#engine/std/lists.ts'
 import { ChosenRun, type ChosenRunProps, loadPlayer, type RunChoice } from './ChosenRun.tsx'
 import type { Search } from './create-search.ts'

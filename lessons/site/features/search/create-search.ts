@@ -1,5 +1,5 @@
 /** Starts, stops, stores and restores the searches of one place in the site. */
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { SearchCommandRequest } from '#engine/check/terminal/search-command.ts'
 import { coordinate } from './coordinator.ts'
 import type { SearchJob, SearchSettings } from './protocol.ts'

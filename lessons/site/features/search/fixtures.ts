@@ -1,5 +1,5 @@
 /** Small Checks for the tests of searches. */
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 
 export const webYaml = (replicas: number): string => `apiVersion: apps/v1
 kind: Deployment

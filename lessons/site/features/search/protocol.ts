@@ -5,7 +5,7 @@
  * The first worker therefore searches alone. If a batch of runs proves long, it leaves the search, and keeps the batch. Further workers
  * run the same job up to that batch, and the page deals out its items. Then the first worker runs the job again with their results.
  */
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { SearchCommandRequest } from '#engine/check/terminal/search-command.ts'
 import type { SearchUpdate } from './state.ts'
 

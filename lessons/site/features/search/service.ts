@@ -2,7 +2,7 @@
 
 import { readCheckFile } from '#engine/check/checks/file/read-check.ts'
 import { readManifests } from '#engine/check/load/files/read-manifests.ts'
-import { isCheck } from '#engine/check/model/kinds.ts'
+import { isCheck } from '#engine/check/model/objects/kinds.ts'
 import type { Language } from '../../platform/language.ts'
 import { pageEvents } from '../../platform/worker-server.ts'
 import { hostFor } from '../../session/worker/check-host.ts'

@@ -1,10 +1,10 @@
 /** What the page knows about a search, and how each update from its workers changes that. */
 
 import type { FinishedRun, SearchEvent } from '#engine/check/checks/search/progress.ts'
-import type { ExpectationResult } from '#engine/check/model/check-result.ts'
-import type { Severity } from '#engine/check/model/finding.ts'
-import type { RecordedRun, RunOrigin } from '#engine/check/model/recorded-run.ts'
-import type { CheckSource, RunPlan } from '#engine/check/model/run-plan.ts'
+import type { Severity } from '#engine/check/model/findings/finding.ts'
+import type { ExpectationResult } from '#engine/check/model/results/check-result.ts'
+import type { RecordedRun, RunOrigin } from '#engine/check/model/runs/recorded-run.ts'
+import type { CheckSource, RunPlan } from '#engine/check/model/runs/run-plan.ts'
 import type { InputDigests } from '#engine/check/terminal/input-digests.ts'
 import type { SearchCommandOutput } from '#engine/check/terminal/search-command.ts'
 

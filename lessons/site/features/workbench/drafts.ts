@@ -1,5 +1,5 @@
 /** Stores the edited files of each example, link and of the user's own work apart, so that opening one never loses another. */
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { defineStore, fieldsOf, readText, type Store } from '../../platform/define-store.ts'
 import { sourceShape } from '../../platform/shapes.ts'
 

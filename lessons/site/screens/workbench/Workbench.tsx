@@ -1,7 +1,7 @@
 /** The page /checks/: a Check beside its manifests, and below them the search and its counterexample. */
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { readDropped } from '../../features/files/read-dropped.ts'
 import { type DroppedItems, useFileDrop } from '../../features/files/use-file-drop.ts'
 import { isRefusal, runInUrl } from '../../features/player/link.ts'

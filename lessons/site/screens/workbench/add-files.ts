@@ -1,6 +1,6 @@
 /** Adds dropped or chosen files to the user's own work. */
 
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { ImportedFile } from '#engine/cluster/terminal/imported-file-type.ts'
 import { getOwn } from '#engine/std/own.ts'
 import { OWN_SOURCE } from './examples.ts'

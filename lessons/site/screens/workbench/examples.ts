@@ -1,5 +1,5 @@
 /** The files with which each piece of work on the workbench begins. */
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 
 export interface ExampleFile {
   readonly name: string

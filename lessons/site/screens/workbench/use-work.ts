@@ -1,6 +1,6 @@
 /** Which work is open on the workbench, and its files. */
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { draftStore, loadDraft, openWorkStore, saveDraft } from '../../features/workbench/drafts.ts'
 import { OWN_SOURCE, OWN_WORK, sourceOfExample, type Topic } from './examples.ts'
 

@@ -1,7 +1,7 @@
 /** Gives the checker what a Check of the page can only name: the bundled controllers, and the scene from which it starts. */
 import { DESCRIPTIONS } from '#engine/api/descriptions.ts'
 import type { SourceHost } from '#engine/check/checks/playback/source.ts'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { type History, openShared, type ReplayRecording } from '#engine/cluster/history.ts'
 import { bundledEnvironment } from '#engine/library/check-controllers.ts'
 import { isValidFact } from '#engine/library/facts.ts'

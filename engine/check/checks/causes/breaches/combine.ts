@@ -2,7 +2,7 @@
 
 import { shortTitle } from '../../../../conditions/functions/objects.ts'
 import { distinctBy, unique } from '../../../../std/lists.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import { distinctEdits, likely } from '../words/causes.ts'
 import type { Breach } from '../words/model.ts'
 import { paragraph, say } from '../words/sentences.ts'

@@ -13,7 +13,7 @@ import {
 } from '../../../../conditions/partial/partial-object.ts'
 import { fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { isMap, type JsonValue, jsonAtPath, jsonListAt } from '../../../../std/json-value.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import type { Breach } from '../words/model.ts'
 import { say } from '../words/sentences.ts'
 import { breachOfItems, jointBreach } from './combine.ts'

@@ -5,7 +5,7 @@ import { celSource, isCallOf, operandsOf } from '../../../../conditions/function
 import { evaluate } from '../../../../lang/cel/interpreter.ts'
 import type { Node } from '../../../../lang/cel/parser.ts'
 import { isList, type Value } from '../../../../lang/cel/values.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import type { ExplanationScope } from '../../explain/explain.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, say, subjectFor, zh } from '../words/sentences.ts'

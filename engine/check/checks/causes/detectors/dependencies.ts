@@ -2,7 +2,7 @@
 
 import { withDistinctRoots } from '../../../../diagnosis/model/chain.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
-import type { RunCause } from '../../../model/run-cause.ts'
+import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { causeFrom } from '../words/causes.ts'
 import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'

@@ -13,7 +13,7 @@ import {
 import { getObject } from '../../../../etcd/store.ts'
 import { portNumber } from '../../../../node/kubelet/kuberuntime/container-ports.ts'
 import { unique } from '../../../../std/lists.ts'
-import type { RunCause } from '../../../model/run-cause.ts'
+import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { causeFrom, fieldOf, podField } from '../words/causes.ts'
 import { causeOfChain } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'

@@ -6,7 +6,7 @@ import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.
 import { counted } from '../../../../std/plural.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
-import type { RunCause } from '../../../model/run-cause.ts'
+import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { workloadOfObject } from '../../run/pod-workload.ts'
 import { blockedProxyCause } from '../breaches/blocked-proxy.ts'
 import { denialCause } from '../breaches/connections.ts'

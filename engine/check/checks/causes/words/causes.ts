@@ -10,8 +10,8 @@ import { fieldInWorkload } from '../../../../diagnosis/model/pod-owner.ts'
 import { type ObjectReference, referenceTo } from '../../../../diagnosis/model/subject.ts'
 import { type JsonValue, jsonListAt } from '../../../../std/json-value.ts'
 import { distinctBy } from '../../../../std/lists.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
-import type { RunCause } from '../../../model/run-cause.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
+import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { say, zh } from './sentences.ts'
 
 /** A field to change. It need not exist yet. */

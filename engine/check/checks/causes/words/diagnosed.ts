@@ -8,8 +8,8 @@ import type { ObjectReference, Subject } from '../../../../diagnosis/model/subje
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import type { Proposal } from '../../../../diagnosis/remedies/proposal.ts'
 import { jsonEquals } from '../../../../std/json-value.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
-import type { RunCause } from '../../../model/run-cause.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
+import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { fieldOf, setTo } from './causes.ts'
 import { NO_WORDS, paragraph, say, zh } from './sentences.ts'
 

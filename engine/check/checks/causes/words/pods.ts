@@ -14,7 +14,7 @@ import { groupBy } from '../../../../std/group-by.ts'
 import { unique } from '../../../../std/lists.ts'
 import { hasSorted } from '../../../../std/sorted.ts'
 import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import type { Past, PastAction, PastWrite, Scene } from './model.ts'
 import { kindAndName, NO_WORDS, nameList, objectList, say, subjectFor, zh } from './sentences.ts'
 

@@ -13,7 +13,7 @@ import { getObject } from '../../../../etcd/store.ts'
 import { counted } from '../../../../std/plural.ts'
 import type { TrafficCause, TrafficPolicyField, TrafficReason } from '../../../../traffic/graph.ts'
 import { amountText, latencyText } from '../../../findings/checks/traffic-results.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import { paragraph, say, timeSpan, zh } from './sentences.ts'
 
 const REQUEST_CAUSES: Readonly<

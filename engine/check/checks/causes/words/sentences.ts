@@ -14,7 +14,7 @@ import { getOwn } from '../../../../std/own.ts'
 import { counted } from '../../../../std/plural.ts'
 import { joinWords } from '../../../../std/sentences.ts'
 import type { Millis } from '../../../../std/time.ts'
-import type { MomentSubject, Sentence } from '../../../model/recorded-run.ts'
+import type { MomentSubject, Sentence } from '../../../model/runs/recorded-run.ts'
 import { credentialMask } from '../../explain/mask-credentials.ts'
 
 /** The Chinese text gets a space between its characters and any Latin word, number or code. */

@@ -11,7 +11,7 @@ import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { isErrorValue } from '../../../../lang/cel/values.ts'
 import { formatDuration, parseDuration } from '../../../../std/duration.ts'
 import { groupBy } from '../../../../std/group-by.ts'
-import type { MeasuredValue, Sentence, Threshold } from '../../../model/recorded-run.ts'
+import type { MeasuredValue, Sentence, Threshold } from '../../../model/runs/recorded-run.ts'
 import { derivationOf, listedKind } from '../../causes/breaches/counts.ts'
 import { type ExplanationScope, scopesOf } from '../../explain/explain.ts'
 import {

@@ -13,7 +13,7 @@ import type { Call, Node } from '../../../../lang/cel/parser.ts'
 import { chineseDuration } from '../../../../std/chinese-duration.ts'
 import { formatDuration } from '../../../../std/duration.ts'
 import type { Millis } from '../../../../std/time.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import { percentileName } from '../../causes/words/requests.ts'
 
 /** A space separates Chinese from Latin text. A part may begin or end with either, so the spaces within Chinese are removed here. */

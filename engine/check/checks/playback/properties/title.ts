@@ -2,7 +2,7 @@
 import { bodyOf } from '../../../../conditions/evaluate.ts'
 import type { CelCondition } from '../../../../conditions/expression.ts'
 import { chineseDuration } from '../../../../std/chinese-duration.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 import { asCode, claimPhrase, phrase, quantityPhrase, roundDuration, untranslated } from './phrases.ts'
 

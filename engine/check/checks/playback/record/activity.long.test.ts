@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../../parts/index.ts'
-import { ACTIVITY_LIMITS } from '../../../model/run-activity.ts'
+import { ACTIVITY_LIMITS } from '../../../model/runs/run-activity.ts'
 import { maskResult } from '../../../report/mask/mask-results.ts'
 import { playPlan } from '../play.ts'
 import { fault, PLAN, PROBED, sourceOf, web } from '../story/fixtures.ts'

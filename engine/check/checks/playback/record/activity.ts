@@ -11,8 +11,8 @@ import {
   type RecordedAct,
   type RecordedWait,
   type RunActivity,
-} from '../../../model/run-activity.ts'
-import type { RunFrames } from '../../../model/run-frames.ts'
+} from '../../../model/runs/run-activity.ts'
+import type { RunFrames } from '../../../model/runs/run-frames.ts'
 import type { RunListener } from '../../run/check-run.ts'
 import { lowestRanked } from '../../verdicts/frames/run-frames.ts'
 

@@ -1,7 +1,7 @@
 /** Gives each moment of a story its frame. */
 import type { World } from '../../../../cluster/world.ts'
-import type { Moment } from '../../../model/recorded-run.ts'
-import type { RunFrames } from '../../../model/run-frames.ts'
+import type { Moment } from '../../../model/runs/recorded-run.ts'
+import type { RunFrames } from '../../../model/runs/run-frames.ts'
 
 type ToldMoment = Omit<Moment, 'frame'> & { readonly world: World }
 

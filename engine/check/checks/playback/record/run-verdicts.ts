@@ -1,7 +1,7 @@
 /** Judges a single run by the rules of a whole search, so that the player shows no pass that `kubefold check` would deny. */
 
 import type { World } from '../../../../cluster/world.ts'
-import type { PropertyTrack, Sentence } from '../../../model/recorded-run.ts'
+import type { PropertyTrack, Sentence } from '../../../model/runs/recorded-run.ts'
 import type { Expectation } from '../../file/check-file.ts'
 import { watchRoutes } from '../../routes/watch-routes.ts'
 import type { CheckRun, RunListener } from '../../run/check-run.ts'

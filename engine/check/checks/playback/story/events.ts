@@ -14,7 +14,7 @@ import { distinctBy, unique } from '../../../../std/lists.ts'
 import { counted } from '../../../../std/plural.ts'
 import { joinWords } from '../../../../std/sentences.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import type { Past, PastAction, PastWrite, StepEdit, StoryMoment } from '../../causes/words/model.ts'
 import { firstWrite, isOnLostNode, podsHitBy, servingPods, troubledPods } from '../../causes/words/pods.ts'
 import {

@@ -3,7 +3,7 @@
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import { code, named } from '../../../../diagnosis/text/cause-text.ts'
 import { groupBy } from '../../../../std/group-by.ts'
-import type { Sentence } from '../../../model/recorded-run.ts'
+import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import type { Breach, Past, StoryMoment } from '../../causes/words/model.ts'
 import { firstWrite } from '../../causes/words/pods.ts'
 import { MAX_LISTED, objectList, paragraph, say, timeSpan, zh } from '../../causes/words/sentences.ts'

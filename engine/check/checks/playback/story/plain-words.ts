@@ -1,6 +1,6 @@
 /** Shortens the words of a story: to the gist of its cause, and for a learner to the sentences without CEL. */
 import { allNodes, celSource } from '../../../../conditions/functions/syntax.ts'
-import type { RecordedRun, Sentence } from '../../../model/recorded-run.ts'
+import type { RecordedRun, Sentence } from '../../../model/runs/recorded-run.ts'
 import { say, zh } from '../../causes/words/sentences.ts'
 import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 

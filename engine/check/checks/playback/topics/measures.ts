@@ -1,6 +1,6 @@
 /** Describes the number that decides a property, beside its threshold. */
-import type { PropertyTrack, Sentence, Threshold } from '../../../model/recorded-run.ts'
-import { isWithin, measureOf } from '../../../model/run-measure.ts'
+import type { PropertyTrack, Sentence, Threshold } from '../../../model/runs/recorded-run.ts'
+import { isWithin, measureOf } from '../../../model/runs/run-measure.ts'
 import type { Breach } from '../../causes/words/model.ts'
 import { say } from '../../causes/words/sentences.ts'
 import { untranslated } from '../properties/phrases.ts'

@@ -1,8 +1,8 @@
 /** Describes the topics of a run in each of its frames. */
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { unique } from '../../../../std/lists.ts'
-import type { PropertyTrack } from '../../../model/recorded-run.ts'
-import { FRAME_LIMITS, type RunFrames, stateAt, type Track } from '../../../model/run-frames.ts'
+import type { PropertyTrack } from '../../../model/runs/recorded-run.ts'
+import { FRAME_LIMITS, type RunFrames, stateAt, type Track } from '../../../model/runs/run-frames.ts'
 import { trackOf } from '../../verdicts/frames/run-frames.ts'
 import { type Description, joinDescriptions, type Topic } from './topic.ts'
 

@@ -1,7 +1,7 @@
 /** A topic is one thing that a run is about, such as a connection, a permission or a directory. It is described again for each frame. */
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
-import type { LinkState, PartState } from '../../../model/run-frames.ts'
+import type { LinkState, PartState } from '../../../model/runs/run-frames.ts'
 import { subjectFor } from '../../causes/words/sentences.ts'
 
 /** Of two parts with one ID, or two links with the same ends, the first counts. */

@@ -7,7 +7,7 @@ import { type HttpRoute, ROUTES } from '../../../../controllers/gateway/objects.
 import { INGRESSES } from '../../../../controllers/ingress/ingress-class.ts'
 import { type ServiceBackend, serviceBackendsOf } from '../../../../links/backends.ts'
 import { isForMetrics, servicesOf } from '../../../deploy/monitor/routes.ts'
-import type { Workload } from '../../../model/workload.ts'
+import type { Workload } from '../../../model/objects/workload.ts'
 
 /** A TCP port of a Service. */
 export interface ServedPort {

@@ -3,7 +3,7 @@ import '../../../../parts/index.ts'
 import { app, modelOf, objectOf, textOf } from '../../../app-model/fixtures.ts'
 import { predictConnections } from '../../../deploy/calls/attempts.ts'
 import { readManifests } from '../../../load/files/read-manifests.ts'
-import { indexManifests } from '../../../model/inventory.ts'
+import { indexManifests } from '../../../model/objects/inventory.ts'
 import { linkedAddressOf } from './linked-addresses.ts'
 
 const withSecret = (DB_ADDRESS: string, env = {}) => [

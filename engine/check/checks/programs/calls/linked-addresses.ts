@@ -8,7 +8,7 @@ import { calledService, type PredictedConnection } from '../../../deploy/calls/a
 import { serviceBackends } from '../../../deploy/calls/resolve.ts'
 import { isForMetrics } from '../../../deploy/monitor/routes.ts'
 import { isCredentialKey } from '../../../load/secrets/credentials.ts'
-import type { ManifestIndex } from '../../../model/inventory.ts'
+import type { ManifestIndex } from '../../../model/objects/inventory.ts'
 import { hostOf } from './addresses.ts'
 
 interface LinkedAddress {

@@ -9,8 +9,8 @@ import { ruleFor } from '../../../../images/registry/image-rules.ts'
 import type { ImageRule, ImageSettings } from '../../../../images/registry/image-settings.ts'
 import { resolveImage } from '../../../../images/registry/resolve-image.ts'
 import { standInFor } from '../../../../images/stand-in/choice.ts'
-import { type FieldPath, titleOf } from '../../../model/identity.ts'
-import type { Workload } from '../../../model/workload.ts'
+import { type FieldPath, titleOf } from '../../../model/objects/identity.ts'
+import type { Workload } from '../../../model/objects/workload.ts'
 import type { ApplicationContainer } from '../../../rules/images/application-containers.ts'
 
 /** Its `rule` is the one of the user's Config. */

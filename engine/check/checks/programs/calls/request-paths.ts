@@ -6,7 +6,7 @@ import { probesOfContainer } from '../../../../kinds/core/pod/lifecycle.ts'
 import { probedRequestOf } from '../../../../node/programs/stand-in/probed-request.ts'
 import { pathKeyFor } from '../../../../traffic/paths.ts'
 import type { PathSettings } from '../../../../traffic/settings.ts'
-import { pathsWithCalls } from '../../../model/ordinary-program.ts'
+import { pathsWithCalls } from '../../../model/runs/ordinary-program.ts'
 import { probedPathsOf } from '../../../rules/images/application-containers.ts'
 import type { Member } from './members.ts'
 

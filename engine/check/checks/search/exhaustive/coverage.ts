@@ -6,7 +6,7 @@
 import { type FaultKind, hasDuration } from '../../../../search/faults/catalogue.ts'
 import { uniqueSorted } from '../../../../std/lists.ts'
 import type { Millis } from '../../../../std/time.ts'
-import type { CaseCount, FaultCoverage, KindCoverage } from '../../../model/fault-coverage.ts'
+import type { CaseCount, FaultCoverage, KindCoverage } from '../../../model/runs/fault-coverage.ts'
 import type { CheckFile } from '../../file/check-file.ts'
 import { targetTitlesOf } from './next-faults.ts'
 import type { Level, Space } from './space.ts'

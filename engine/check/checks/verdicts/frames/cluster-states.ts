@@ -19,7 +19,7 @@ import { containerKillFacts, hasRunningContainer } from '../../../../search/faul
 import { memoize } from '../../../../std/cache.ts'
 import { sum } from '../../../../std/lists.ts'
 import { serverLoads } from '../../../../traffic/statistics.ts'
-import type { NodeState, PodState } from '../../../model/run-frames.ts'
+import type { NodeState, PodState } from '../../../model/runs/run-frames.ts'
 import { isOnLostNode } from '../../causes/words/pods.ts'
 
 export type LabelledStates<State> = ReadonlyMap<string, State>

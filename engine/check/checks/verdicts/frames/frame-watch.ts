@@ -7,8 +7,8 @@ import { sharedInformerOf, storeOf, type World } from '../../../../cluster/world
 import type { ClusterView } from '../../../../conditions/functions/objects.ts'
 import { collectionOf } from '../../../../etcd/store.ts'
 import type { Millis } from '../../../../std/time.ts'
-import type { PropertyState } from '../../../model/recorded-run.ts'
-import type { NodeState, PodState } from '../../../model/run-frames.ts'
+import type { PropertyState } from '../../../model/runs/recorded-run.ts'
+import type { NodeState, PodState } from '../../../model/runs/run-frames.ts'
 import type { RunListener } from '../../run/check-run.ts'
 import { type LabelledStates, nodeStates, podStates } from './cluster-states.ts'
 

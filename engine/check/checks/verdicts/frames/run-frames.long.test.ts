@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import '../../../../parts/index.ts'
-import { FRAME_LIMITS, stateAt } from '../../../model/run-frames.ts'
+import { FRAME_LIMITS, stateAt } from '../../../model/runs/run-frames.ts'
 import { alwaysYaml, runTrafficCheck, serverYaml, shopTraffic } from '../../traffic/fixtures.ts'
 import { framesToKeep, runFramesAt } from './run-frames.ts'
 

@@ -3,7 +3,7 @@
 import type { Timed } from '../../../../search/plan.ts'
 import { unique } from '../../../../std/lists.ts'
 import type { Millis } from '../../../../std/time.ts'
-import { FRAME_LIMITS, type RunFrames, type Track } from '../../../model/run-frames.ts'
+import { FRAME_LIMITS, type RunFrames, type Track } from '../../../model/runs/run-frames.ts'
 import { intervalsOf } from '../metrics/intervals.ts'
 import { periodOfRun } from '../metrics/traffic-measurements.ts'
 import { type Histories, isSameState, type Observations, type ObservedChange } from './frame-watch.ts'

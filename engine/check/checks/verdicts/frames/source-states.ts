@@ -8,7 +8,7 @@ import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import { measure } from '../../../../conditions/functions/traffic.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
 import { latencyQuantile, type TrafficPeriod } from '../../../../traffic/statistics.ts'
-import type { SourceState } from '../../../model/run-frames.ts'
+import type { SourceState } from '../../../model/runs/run-frames.ts'
 import { incidentPeriods, periodOfRun } from '../metrics/traffic-measurements.ts'
 
 const WINDOW: Millis = seconds(1)

@@ -1,7 +1,7 @@
 /** Divides a run into a bounded number of equal intervals. */
 import { type Millis, seconds } from '../../../../std/time.ts'
 import type { TrafficPeriod } from '../../../../traffic/statistics.ts'
-import { SERIES_LIMITS } from '../../../model/run-metrics.ts'
+import { SERIES_LIMITS } from '../../../model/runs/run-metrics.ts'
 
 /** A whole number of seconds. */
 export const intervalLengthOf = ({ from, until }: TrafficPeriod): Millis =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import '../../../../parts/index.ts'
 import { heldTrafficLines, userImpactLines } from '../../../findings/checks/traffic-results.ts'
-import { SERIES_LIMITS } from '../../../model/run-metrics.ts'
+import { SERIES_LIMITS } from '../../../model/runs/run-metrics.ts'
 import { imageOf, runBriefly, workload } from '../../exhaustive-fixtures.ts'
 import { intervalsOf } from './intervals.ts'
 import { countSeriesOf } from './replica-counts.ts'

@@ -7,7 +7,7 @@ import { isPodReady, isPodTerminal } from '../../../../kinds/core/pod/pod-state.
 import { groupBy } from '../../../../std/group-by.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { TrafficPeriod } from '../../../../traffic/statistics.ts'
-import type { CountSeries } from '../../../model/run-metrics.ts'
+import type { CountSeries } from '../../../model/runs/run-metrics.ts'
 import { workloadOfPod } from '../../run/pod-workload.ts'
 
 /** The counts from `at` until the next point. Before the first point, both counts are zero. */

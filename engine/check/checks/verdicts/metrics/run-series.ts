@@ -1,5 +1,5 @@
 /** Builds the time series of a run of a Check, from which a report draws its chart. */
-import { type RunMarker, type RunSeries, SERIES_LIMITS } from '../../../model/run-metrics.ts'
+import { type RunMarker, type RunSeries, SERIES_LIMITS } from '../../../model/runs/run-metrics.ts'
 import type { CheckRun } from '../../run/check-run.ts'
 import { intervalLengthOf, intervalsOf } from './intervals.ts'
 import { countSeriesOf } from './replica-counts.ts'

@@ -11,7 +11,7 @@ import { faultDetailsText, faultTargetText } from '../../../../search/faults/fau
 import { formatTimeline } from '../../../../search/timeline.ts'
 import { formatDuration } from '../../../../std/duration.ts'
 import type { Millis } from '../../../../std/time.ts'
-import type { TimelineEntry } from '../../../model/check-result.ts'
+import type { TimelineEntry } from '../../../model/results/check-result.ts'
 import type { Step } from '../../file/check-file.ts'
 import { imageChangeText, rateText } from '../../file/step-text.ts'
 import type { RunListener } from '../../run/check-run.ts'

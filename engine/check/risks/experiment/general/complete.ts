@@ -1,6 +1,6 @@
 /** Adds to an experiment what no family may forget: start times, watches on every workload, and a suspect for any harm. */
 import type { WorkloadSymptom } from '../../../../diagnosis/outages/explain.ts'
-import { titleOf } from '../../../model/identity.ts'
+import { titleOf } from '../../../model/objects/identity.ts'
 import { type RunningWorkload, runningWorkloadsOf } from '../dependents.ts'
 import type { ExpectationWatch, Experiment, Observation, Subject, Suspect, Watch } from '../experiment.ts'
 import { answerWatches, availabilityWatch, recoveryWatch, requestWatches } from '../suspects/general-watches.ts'

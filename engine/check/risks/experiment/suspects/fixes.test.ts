@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { autoscaler, disruptionBudget, served, targetOf } from '../../../fixes/remedies/fixtures.ts'
-import { setField } from '../../../model/remedy.ts'
+import { setField } from '../../../model/applications/remedy.ts'
 import { fixesFor, fixOf, remediesOfFix } from './fixes.ts'
 
 const PROBE = { httpGet: { port: 80 } }

@@ -19,11 +19,11 @@ import {
   treatmentOf,
   type WantedRemedy,
 } from '../../../fixes/remedies/treatments.ts'
-import { type FieldPath, titleOf } from '../../../model/identity.ts'
-import type { Manifest } from '../../../model/manifest.ts'
-import { POLICY_CURES } from '../../../model/policy-cures.ts'
-import { changedManifestOf, type ObjectChange, setField } from '../../../model/remedy.ts'
-import type { Workload } from '../../../model/workload.ts'
+import { changedManifestOf, type ObjectChange, setField } from '../../../model/applications/remedy.ts'
+import { POLICY_CURES } from '../../../model/findings/policy-cures.ts'
+import { type FieldPath, titleOf } from '../../../model/objects/identity.ts'
+import type { Manifest } from '../../../model/objects/manifest.ts'
+import type { Workload } from '../../../model/objects/workload.ts'
 import type { CandidateFix, Subject } from '../experiment.ts'
 
 type Remedies = readonly TypedRemedy[]

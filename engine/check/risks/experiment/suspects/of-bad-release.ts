@@ -2,7 +2,7 @@
 
 import { earlyReadinessCause } from '../../../../diagnosis/outages/containers.ts'
 import { explainOutage } from '../../../../diagnosis/outages/explain.ts'
-import { titleOf } from '../../../model/identity.ts'
+import { titleOf } from '../../../model/objects/identity.ts'
 import type { Experiment, Observation, Subject, Suspect } from '../experiment.ts'
 import { workloadsOf } from '../targets.ts'
 import { blameOf, suspectsOfCause } from './of-cause.ts'

@@ -9,7 +9,7 @@ import type { Domain, Moment, WorkloadOutage } from '../../../../diagnosis/outag
 import { referenceOfTitle } from '../../../../diagnosis/outages/titles.ts'
 import { unique } from '../../../../std/lists.ts'
 import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
-import { hasRollouts } from '../../../model/workload.ts'
+import { hasRollouts } from '../../../model/objects/workload.ts'
 import type { Observation, Subject, Suspect } from '../experiment.ts'
 import type { SubjectWorkload } from '../targets.ts'
 import { blameAt, blameOf, suspectsOfCause } from './of-cause.ts'

@@ -1,7 +1,7 @@
 /** The suspects for requests that do not reach the Pods which could serve them. */
 import type { StaleAddress } from '../../../../diagnosis/outages/stale-addresses.ts'
 import { jsonTextAt } from '../../../../std/json-value.ts'
-import { setField } from '../../../model/remedy.ts'
+import { setField } from '../../../model/applications/remedy.ts'
 import type { Subject, Suspect } from '../experiment.ts'
 import { workloadsOf } from '../targets.ts'
 

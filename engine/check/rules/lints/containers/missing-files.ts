@@ -10,7 +10,7 @@ import { mountAt, type ReceivedMount } from '../../../deploy/container/mounts.ts
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
 import { unseen } from '../../../findings/doubts.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
-import { baseName } from '../../../model/paths.ts'
+import { baseName } from '../../../model/files/paths.ts'
 import type { Lints } from '../input/lint.ts'
 import {
   allTextsOf,

@@ -12,8 +12,8 @@ import { HOOKS, PROBES, type ReceivedCommand } from '../../../deploy/container/c
 import type { ReceivedContainer } from '../../../deploy/container/received-container.ts'
 import { unseen } from '../../../findings/doubts.ts'
 import { SELF_EXPANDING_PROGRAMS } from '../../../knowledge/self-expanding-programs.ts'
-import type { OptionalDoubt } from '../../../model/doubt.ts'
-import { builtInKindOf } from '../../../model/identity.ts'
+import type { OptionalDoubt } from '../../../model/findings/doubt.ts'
+import { builtInKindOf } from '../../../model/objects/identity.ts'
 import type { Lints } from '../input/lint.ts'
 import {
   allTextsOf,

@@ -22,9 +22,9 @@ import type {
 } from '../../../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../../../apiserver/rbac.ts'
 import type { LintCause } from '../../../findings/lints/lint-cause.ts'
-import type { OptionalDoubt } from '../../../model/doubt.ts'
-import type { NamedCause, Place } from '../../../model/finding.ts'
-import type { Manifest } from '../../../model/manifest.ts'
+import type { OptionalDoubt } from '../../../model/findings/doubt.ts'
+import type { NamedCause, Place } from '../../../model/findings/finding.ts'
+import type { Manifest } from '../../../model/objects/manifest.ts'
 import type { IndexedLintInput, ReplicatedObject } from './indexed-input.ts'
 
 /** The kinds of subject that a lint can inspect. `Role` and `RoleBinding` include their cluster-scoped variants. */

@@ -1,9 +1,9 @@
 /** Finds the fields in which kubefold made up a value for a placeholder such as `${HOST}`. A lint must not judge such a value. */
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import { hasString } from '../../../load/files/strings.ts'
-import { placeText } from '../../../model/finding.ts'
-import type { FieldPath } from '../../../model/identity.ts'
-import type { Manifest } from '../../../model/manifest.ts'
+import { placeText } from '../../../model/findings/finding.ts'
+import type { FieldPath } from '../../../model/objects/identity.ts'
+import type { Manifest } from '../../../model/objects/manifest.ts'
 import type { LintInput } from './lint-input.ts'
 
 /** `__VPN_IPS__` stands for a value that only the pipeline knows. It stays in a field in which the API server accepts any text. */

@@ -4,7 +4,7 @@ import { CONTAINER_LISTS, containersOf, findPodTemplatePath } from '../../../../
 import { kindOfObject, resourceNameOf } from '../../../../api/schema-table.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
-import type { AppliedManifest } from '../../../model/applied-manifest.ts'
+import type { AppliedManifest } from '../../../model/objects/applied-manifest.ts'
 import { type LintInput, storedObject } from './lint-input.ts'
 import { podFromTemplate, podsOwnedBy } from './pods.ts'
 

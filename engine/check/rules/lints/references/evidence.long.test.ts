@@ -7,7 +7,7 @@ import { applyManifests } from '../../../deploy/apply/apply.ts'
 import { readManifests } from '../../../load/files/read-manifests.ts'
 import { queriesOf } from '../../../load/references/cluster-queries.ts'
 import { generatedObjects } from '../../../load/references/generated-objects.ts'
-import { indexManifests } from '../../../model/inventory.ts'
+import { indexManifests } from '../../../model/objects/inventory.ts'
 import { findLints } from '../../run-lints.ts'
 import '../../../../parts/index.ts'
 

@@ -8,7 +8,7 @@
  */
 import type { Node } from '#engine/api/types.generated.ts'
 import { readManifests } from '#engine/check/load/files/read-manifests.ts'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import { type History, sharedFrom } from '#engine/cluster/history.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { reportsReady } from '#engine/conditions/functions/objects.ts'

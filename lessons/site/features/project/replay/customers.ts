@@ -1,6 +1,6 @@
 /** What the shop's customers get at one moment of a trial, and how many Pods serve them. */
 import { isReadyReplica } from '#engine/check/deploy/monitor/workload.ts'
-import type { PropertyState } from '#engine/check/model/recorded-run.ts'
+import type { PropertyState } from '#engine/check/model/runs/recorded-run.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { testRequests, testSourceOf } from '#engine/conditions/connections/requests.ts'
 import { type Bilingual, bilingual } from '#engine/std/bilingual.ts'

@@ -1,6 +1,6 @@
 /** Turns the recording of a trial into a run for the player. It runs in the trials' worker. */
-import type { PropertyState, Sentence } from '#engine/check/model/recorded-run.ts'
-import { TICK } from '#engine/check/model/simulated-time.ts'
+import type { PropertyState, Sentence } from '#engine/check/model/runs/recorded-run.ts'
+import { TICK } from '#engine/check/model/runs/simulated-time.ts'
 import { withProxyCache } from '#engine/cluster/traffic/observer/slowest-proxy.ts'
 import type { World } from '#engine/cluster/world.ts'
 import type { Millis } from '#engine/std/time.ts'

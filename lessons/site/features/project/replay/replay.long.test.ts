@@ -2,7 +2,7 @@
 import { h } from 'preact'
 import { render } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
-import { stateAt } from '#engine/check/model/run-frames.ts'
+import { stateAt } from '#engine/check/model/runs/run-frames.ts'
 import { HARMFUL_STEPS } from '#exercises/project/messages.ts'
 import type { ShopFiles, StageId, TrialId } from '#exercises/project/stages.ts'
 import { runTrials } from '#exercises/project/trials/run.ts'

@@ -1,5 +1,5 @@
 /** The run of a trial, as the trials' worker sends it to the page. */
-import type { RecordedRun } from '#engine/check/model/recorded-run.ts'
+import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { TrialResult } from '#exercises/project/result.ts'
 import type { ShopVisit } from '#exercises/project/visit.ts'
 

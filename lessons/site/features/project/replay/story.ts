@@ -1,6 +1,6 @@
 /** Tells the steps of a trial as the moments and the markers of the player. */
-import type { Marker, Moment, MomentSubject, Sentence } from '#engine/check/model/recorded-run.ts'
-import type { RunFrames } from '#engine/check/model/run-frames.ts'
+import type { Marker, Moment, MomentSubject, Sentence } from '#engine/check/model/runs/recorded-run.ts'
+import type { RunFrames } from '#engine/check/model/runs/run-frames.ts'
 import { groupBy } from '#engine/std/group-by.ts'
 import { distinctBy } from '#engine/std/lists.ts'
 import { fillMessage, HARMFUL_STEPS, REASONS, STEPS, type StepKey } from '#exercises/project/messages.ts'

@@ -1,7 +1,7 @@
 /** What a job reads of a source, and that whatever it reports of a result or a run has the values of Secrets masked. */
 import { expect, test } from 'vitest'
 import { IN_ORDER } from '#engine/check/model/executor.ts'
-import { MASK } from '#engine/check/model/secrets.ts'
+import { MASK } from '#engine/check/model/objects/secrets.ts'
 import { noFiles, textFile } from '#engine/images/file-tree.ts'
 import { setSorted } from '#engine/std/sorted.ts'
 import '#engine/parts/index.ts'

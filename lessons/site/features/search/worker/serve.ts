@@ -2,7 +2,7 @@
 
 import type { SourceHost } from '#engine/check/checks/playback/source.ts'
 import { IN_ORDER } from '#engine/check/model/executor.ts'
-import type { CheckSource } from '#engine/check/model/run-plan.ts'
+import type { CheckSource } from '#engine/check/model/runs/run-plan.ts'
 import type { SearchJob, SearchRequest, SearchResponse } from '../protocol.ts'
 import { runJob } from './run-job.ts'
 import { computeItems, isWorthSharing, type JobState, runPass, type SharingRule } from './shared-job.ts'

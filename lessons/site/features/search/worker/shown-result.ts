@@ -5,14 +5,14 @@ import { checkBrokenRule } from '#engine/check/findings/checks/check-broken.ts'
 import { withoutConditionalPass } from '#engine/check/findings/checks/check-conditional.ts'
 import { faultCoverageLines } from '#engine/check/findings/checks/fault-coverage-text.ts'
 import { heldTrafficLines } from '#engine/check/findings/checks/traffic-results.ts'
+import { type Finding, headline, isFixUntried } from '#engine/check/model/findings/finding.ts'
+import type { Secrets } from '#engine/check/model/objects/secrets.ts'
 import {
   type CheckOutcome,
   type ExpectationResult,
   onlyIfText,
   valueVerdictLines,
-} from '#engine/check/model/check-result.ts'
-import { type Finding, headline, isFixUntried } from '#engine/check/model/finding.ts'
-import type { Secrets } from '#engine/check/model/secrets.ts'
+} from '#engine/check/model/results/check-result.ts'
 import type { ManifestsResult } from '#engine/check/plain-check/check-manifests.ts'
 import { maskResult } from '#engine/check/report/mask/mask-results.ts'
 import { sum } from '#engine/std/lists.ts'
