@@ -13,6 +13,8 @@ export interface CommandSample {
 
 const BUTTONS_OF_A_LESSON = 3
 const READING_MILLIS = 1500
+/** From when the pointer reaches a button until the click. */
+const AIMING_MILLIS = 300
 const LIMIT_MILLIS = 60_000
 
 /** The milliseconds until a frame has been drawn in which the command is marked as run, or has its live output. */
@@ -41,6 +43,8 @@ async function measureLesson(lesson: string): Promise<readonly CommandSample[]> 
     await line.scrollIntoViewIfNeeded()
     await waitForPrompt(page)
     await page.waitForTimeout(READING_MILLIS)
+    await line.getByRole('button').first().hover()
+    await page.waitForTimeout(AIMING_MILLIS)
     samples.push({ name: `${lesson}#${index + 1}`, millis: await timeAfterClick(line) })
   }
   return samples

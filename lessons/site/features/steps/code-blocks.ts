@@ -126,6 +126,10 @@ async function runInPlace(button: HTMLElement, press: Press): Promise<void> {
   if (hasRun) revealPrediction(button.parentElement!)
 }
 
+/** Loads what a press needs while the pointer is on its way, so that the first press is quick too. A press reports any failure. */
+const loadStepCode = (): Promise<unknown> =>
+  Promise.allSettled([import('./run-step.ts').then(({ loadQueries }) => loadQueries()), import('./StepNotice.tsx')])
+
 interface CommandContext {
   readonly isEssay: boolean
   /** The file blocks so far. The list grows as the page is read. */
@@ -158,6 +162,7 @@ function addCommandButton(line: HTMLElement, { isEssay, files, millis, millisAft
       : typeCommand(),
   )
   button.ariaLabel = `${button.title}: ${command}`
+  if (isEssay) for (const type of ['mouseenter', 'focus']) button.addEventListener(type, loadStepCode, { once: true })
   const code = line.querySelector<HTMLElement>('.code')!
   markFlagsAndExitCode(code)
   if (millis > 0) code.append(pauseLabel(pageStrings().later, millis))

@@ -79,6 +79,9 @@ async function prepareAndEnter({ step, command, millisAfter }: Press, signal: Ab
   return true
 }
 
+/** Any query makes the cluster's worker load those of the steps. */
+export const loadQueries = async (): Promise<unknown> => getState().frame && stepsQueries.blockingCommand()
+
 /** A press waits for the one before it, so that quick presses run in their order. */
 let lastPress: Promise<unknown> = Promise.resolve()
 
