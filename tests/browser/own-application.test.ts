@@ -42,7 +42,9 @@ test('the template is broken, repaired after a hint, kept across a reload, and t
   await shows('preStop')
   await press('Repair it')
   await press('Hint')
-  await game.locator('.promise-hints', { hasText: /the run that failed last passes.*preStop/s }).waitFor()
+  await game
+    .locator('.promise-hints', { hasText: /the run that failed last passes.*deploy\/app.yaml.*preStop/s })
+    .waitFor()
   await game.locator('.cm-content').fill(REPAIRED)
   await page.reload()
   await press('Test the repair')

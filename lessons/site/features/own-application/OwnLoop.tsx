@@ -31,13 +31,15 @@ interface OwnLoopProps {
 }
 
 /** As in any promise, a repair cannot change the Check. The learner does that in the step before the attack. */
-function taskOf({ files, path: checkPath }: CheckSource, { title, budget }: OwnPromise): PromiseTask {
+function taskOf({ files, path: checkPath }: CheckSource, { title, budget, workloadFile }: OwnPromise): PromiseTask {
+  const manifests = textPathsOf(files).filter((path) => path !== checkPath)
   return {
     name: 'own-application',
     title: bilingual(title, title),
     mode: 'read',
     files,
-    editable: textPathsOf(files).filter((path) => path !== checkPath),
+    // The editor opens the first.
+    editable: manifests.toSorted((one, other) => Number(other === workloadFile) - Number(one === workloadFile)),
     budget,
     also: [],
     hints: [],

@@ -155,6 +155,11 @@ test('the Check asks the port for HTTP, in the namespace of the Service', () => 
   expect(spec.images).toBeUndefined()
 })
 
+test('a repair begins in the file of the chosen workload', () => {
+  const files = { 'db.yaml': textOf(workload('db', { image: 'redis:7' })), 'web.yaml': WEB }
+  expect(readOwnPromise(sourceOf(files), 'en').workloadFile).toBe('web.yaml')
+})
+
 test('an unknown image gets a time to start', () => {
   const container = { image: 'registry.example:5000/web:1.0', ports: [{ containerPort: 80 }] }
   expect(specOf(workload('web', container), service('web', [{ port: 80 }])).images).toEqual([

@@ -27,7 +27,7 @@ import { type ConditionError, conditionErrorOf } from '../conditions/errors.ts'
 import { conditionNamesOf } from '../conditions/names.ts'
 import { type AttackedRun, attackedRunOf } from './attacked-run.ts'
 import { conditionTrack } from './condition-track.ts'
-import { cureOf, failedRunOf, type Rematch, rematchOf } from './repair-runs.ts'
+import { breakingAttackOf, failedRunOf, type Rematch, rematchOf } from './repair-runs.ts'
 import { runLines } from './terminal.ts'
 
 /** What determines a run. */
@@ -159,7 +159,15 @@ export const ANSWERS = {
 
   failedRun: failedRunOf,
 
-  cure: cureOf,
+  /** What kubefold suggests against the attack that breaks the source. The diff is of the reader's own files, so it can be copied. */
+  cure(played: Played): Cure | undefined {
+    const playback = breakingAttackOf(played)?.playback
+    const cure = playback?.run.cure
+    if (!cure) return undefined
+    const fixed = playback.fixed()
+    const diff = fixed ? diffOfFiles(played, openRun(fixed, played.host)) : []
+    return { ...cure, diff: diff.filter((line) => !line.startsWith('@@')) }
+  },
 
   rematch: (played: Played, repaired: CheckSource): Rematch | undefined =>
     rematchOf(played, validSubject({ source: repaired, plan: played.plan }).source),

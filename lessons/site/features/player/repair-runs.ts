@@ -8,7 +8,7 @@ import { type SourceHost, type SourceOptions, sourceOptionsOf } from '#engine/ch
 import { runCheck } from '#engine/check/checks/run-check.ts'
 import { isOnlyNodes } from '#engine/check/deploy/cluster/deploy.ts'
 import { isError } from '#engine/check/model/findings/finding.ts'
-import type { Cure, RecordedRun, Sentence } from '#engine/check/model/runs/recorded-run.ts'
+import type { RecordedRun, Sentence } from '#engine/check/model/runs/recorded-run.ts'
 import type { CheckSource, PlannedFault, RunPlan } from '#engine/check/model/runs/run-plan.ts'
 import { sharedFrom } from '#engine/cluster/history.ts'
 import { PRESETS } from '#engine/cluster/presets/presets.ts'
@@ -146,7 +146,9 @@ function foundPlan({ options, plan }: OpenedSource): RunPlan {
 }
 
 /** Takes the given plan if it breaks the source, and otherwise the one that the search finds. Undefined if neither does. */
-function breakingAttackOf(opened: OpenedSource): { readonly plan: RunPlan; readonly playback: Playback } | undefined {
+export function breakingAttackOf(
+  opened: OpenedSource,
+): { readonly plan: RunPlan; readonly playback: Playback } | undefined {
   const attackWith = (plan: RunPlan) => {
     const playback = playPlan(opened.source, plan, opened.host)
     return 'findings' in playback || !brokenPropertyOf(playback.untried) ? undefined : { plan, playback }
@@ -169,6 +171,3 @@ export function rematchOf(opened: OpenedSource, repaired: CheckSource): Rematch 
   )
   return { before: attack.playback.untried, faults, redirections }
 }
-
-/** The change that kubefold suggests against the attack that breaks the source. */
-export const cureOf = (opened: OpenedSource): Cure | undefined => breakingAttackOf(opened)?.playback.run.cure

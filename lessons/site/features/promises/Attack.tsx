@@ -48,10 +48,14 @@ export interface AttackProps {
 
 type BoardProps = AttackProps & AttackedRun & { readonly isPending: boolean }
 
-function invitation({ setting: { language, budget }, offers, faults, run }: BoardProps, { mode }: AttackState): string {
+function invitation(
+  { setting: { language, budget }, offers, faults, run }: BoardProps,
+  { mode, time }: AttackState,
+): string {
   const strings = PROMISE_STRINGS[language]
   const targets = unique(offers.flat().flatMap(({ targetType }) => strings.clickables[targetType] ?? strings.box))
   const list = new Intl.ListFormat(language, { type: 'disjunction' }).format(targets)
+  if (mode !== 'playing' && time >= budget.period) return strings.lastMoment(list)
   if (mode !== 'playing' && run.markers.length > 0) return strings.yourTurn(list)
   return faults.length > 0 ? strings.watching : strings.invitation(budget.max, list)
 }

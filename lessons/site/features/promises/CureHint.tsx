@@ -18,12 +18,13 @@ export function CureHint({ setting: { connection, language }, failure }: CureHin
   if (isPending) return <p>{strings.searching}</p>
   if (error !== undefined) return <p role="alert">{error}</p>
   if (!cure) return <p>{strings.none}</p>
+  const diff = cure.diff?.join('\n') ?? ''
   return (
     <>
       <p>
         {cure.isTried ? strings.tried : strings.untried} {prose(cure.sentence[language])}
       </p>
-      {cure.diff && <Listing>{cure.diff.join('\n')}</Listing>}
+      {diff !== '' && <Listing>{diff}</Listing>}
     </>
   )
 }

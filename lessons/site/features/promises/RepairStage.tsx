@@ -60,8 +60,10 @@ function Editing(props: EditingProps): JSX.Element {
   // Only the repair of an author's promise is handed in, and so has a limit.
   const isTooLong = hasAuthor(task) && !isRepair(work.files)
   const test = (): void => void (trial.isRunning || isTooLong || onTest())
-  const files = applicationFiles(task, source.files)
   const obstacle = hasFailed ? undefined : obstacleOf(trial)
+  // A repair cannot change the Check, so the editor lists it only to show a problem in it.
+  const listed = Object.entries(applicationFiles(task, source.files))
+  const files = Object.fromEntries(listed.filter(([path]) => path !== source.path || path === obstacle?.file))
   const cited =
     obstacle && obstacle.file in files ? { ...obstacle, message: findingText(obstacle, language) } : undefined
   const instructions = [

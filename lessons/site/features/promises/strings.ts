@@ -72,6 +72,8 @@ const EN = {
     `You have ${counted(count, 'fault')}. Click ${targets}, and try to break the promise.`,
   yourTurn: (targets: string) =>
     `Time waits for you. Click ${targets} to cause a fault now, or press Play to find a better moment.`,
+  lastMoment: (targets: string) =>
+    `This is the last moment for a fault. Click ${targets}, or press Play to go on without one.`,
   watching: 'Watch how the cluster responds.',
   tooLate: (period: Millis) =>
     `Faults must start in the first ${timeText(period, 'en')}, one after another. Click the chart to go back in time.`,
@@ -215,6 +217,7 @@ const ZH_CN: typeof EN = {
   cluster: '集群',
   invitation: (count, targets) => `你可以制造 ${count} 个故障。点击${targets}来试着打破承诺。`,
   yourTurn: (targets) => `时间已停下等你。点击${targets}即可在此刻制造故障，也可以按“播放”等待更好的时机。`,
+  lastMoment: (targets) => `这是能制造故障的最后时刻。点击${targets}，或者按“播放”直接继续。`,
   watching: '看看集群如何应对。',
   tooLate: (period) => `故障必须在前 ${timeText(period, 'zh-cn')}内依次开始。点击图表可以回到之前的时刻。`,
   survived: '承诺没有被打破。按“撤销”换一种方法，或者按“自动搜索”。',
