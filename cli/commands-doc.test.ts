@@ -6,10 +6,10 @@ import { expect, test } from 'vitest'
 import { getOwn } from '../engine/std/own.ts'
 import { shellWord } from '../engine/std/shell-word.ts'
 import { wrapText } from '../engine/std/wrap-text.ts'
-import type { Block, Flag, Subcommand } from './command.ts'
+import type { Block, Flag, Subcommand } from './arguments/command.ts'
 import { GROUPS } from './command-line.ts'
 import { examplesText, flagDescription, flagGroupsOf, flagSyntax } from './help/text.ts'
-import { tableOf } from './help.ts'
+import { tableOf } from './subcommands/help.ts'
 
 type NamedFlag = readonly [name: string, flag: Flag]
 

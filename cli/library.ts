@@ -17,13 +17,13 @@ import { findRisksOn } from '../engine/library/risks.ts'
 import type { Listen } from '../engine/library/state.ts'
 import { repositoryOf } from './base/repository.ts'
 import { findConfig } from './check/find-config.ts'
-import { loadInstalledDescriptions } from './descriptions.ts'
 import { diskFiles } from './disk/files.ts'
+import { readFolder } from './disk/read-folder.ts'
 import { cacheFolder } from './fetch/cache.ts'
 import { withCache } from './fetch/mount.ts'
-import { importFile } from './import-file.ts'
 import { throwFromLibrary, withLibraryErrors } from './library-errors.ts'
-import { readFolder } from './read-folder.ts'
+import { importFile } from './process/import-file.ts'
+import { loadInstalledDescriptions } from './simulation/descriptions.ts'
 
 /** The default cluster, saved by the build. Starting it would cost every test file a tenth of a second. */
 declare const USUAL_WORLD: string

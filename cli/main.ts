@@ -3,7 +3,7 @@
  * The sources are the reference: the built command must behave as they do.
  */
 import { runCommandLine } from './command-line.ts'
-import { tuneV8 } from './tune-v8.ts'
+import { tuneV8 } from './process/tune-v8.ts'
 
 tuneV8()
 await runCommandLine()

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { manifestFiles } from '../engine/check/checks/each-files.ts'
 import { diskFiles } from './disk/files.ts'
+import { readTextFile } from './disk/text-file.ts'
 import { useKubeconfigCommand } from './serve/kubeconfig.ts'
 import { readTokenFile } from './serve/token-file.ts'
 import { readScript } from './shell/script.ts'
-import { readTextFile } from './text-file.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-portability-'))
 afterAll(() => rmSync(folder, { recursive: true }))

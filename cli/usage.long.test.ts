@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import manifest from '../package.json' with { type: 'json' }
-import { check } from './check.ts'
-import { parseFlags } from './command.ts'
-import { serve } from './serve.ts'
-import { presetOf } from './world-flags.ts'
+import { parseFlags } from './arguments/command.ts'
+import { presetOf } from './arguments/world-flags.ts'
+import { check } from './subcommands/check.ts'
+import { serve } from './subcommands/serve.ts'
 
 const MAIN = fileURLToPath(new URL('./main.ts', import.meta.url))
 

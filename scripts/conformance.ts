@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parse } from 'yaml'
-import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '../cli/command.ts'
+import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '../cli/arguments/command.ts'
 import { helpText } from '../cli/help/text.ts'
 
 const BINARY = 'e2e.test'

@@ -6,7 +6,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { closeSync, cpSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
-import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '../cli/command.ts'
+import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '../cli/arguments/command.ts'
 import { helpText } from '../cli/help/text.ts'
 
 const MODULE = 'sigs.k8s.io/controller-runtime'

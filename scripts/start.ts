@@ -2,8 +2,8 @@
  * `npm start`: serves the course as `kubefold course` does. If the course is out of date, it builds it without link previews,
  * and shows the progress at the course's address meanwhile.
  */
-import { EXIT, parseFlags, UsageError } from '../cli/command.ts'
-import { course, coursePort, listenForCourse, untilStopped } from '../cli/course.ts'
+import { EXIT, parseFlags, UsageError } from '../cli/arguments/command.ts'
+import { course, coursePort, listenForCourse, untilStopped } from '../cli/subcommands/course.ts'
 import { build } from './build/main.ts'
 import { buildStatus } from './build/progress.ts'
 import { progressPage } from './build/progress-page.ts'

@@ -9,11 +9,11 @@ import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
 import { fileText } from '../../engine/check/load/files/text.ts'
 import { packChart } from '../../engine/helm/archive.ts'
 import { runCommand } from '../../tests/helpers/run-command.ts'
+import { parseFlags } from '../arguments/command.ts'
 import { openInput } from '../check/access.ts'
-import { check } from '../check.ts'
-import { parseFlags } from '../command.ts'
 import { diskFiles, withLeadingSlash } from '../disk/files.ts'
-import { merge } from '../merge.ts'
+import { check } from '../subcommands/check.ts'
+import { merge } from '../subcommands/merge.ts'
 
 const start = process.cwd()
 const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'kubefold-base-')))

@@ -9,7 +9,7 @@ import { baseName, join, parentOf } from '../../engine/check/model/files/paths.t
 import { lazy } from '../../engine/std/cache.ts'
 import { isWithin } from '../../engine/std/paths.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { MAX_LINKS, withLeadingSlash } from '../disk/files.ts'
 import { checkoutOf } from './checkout.ts'
 import { commandLine } from './git.ts'

@@ -4,7 +4,7 @@ import { devNull } from 'node:os'
 import { dirname, join } from 'node:path'
 import { toPlatformPath } from '../../engine/check/load/files/read-gate.ts'
 import { shellWord } from '../../engine/std/shell-word.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 
 /** The output, or the reason that git gave for failing. */
 export type GitResult = { readonly output: Buffer } | { readonly failure: string }

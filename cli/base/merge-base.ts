@@ -1,6 +1,6 @@
 /** Resolves a ref to its merge base with HEAD, or says which `git fetch` makes that possible. */
 import { similarName } from '../../engine/std/similar-name.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { commandLine, gitAnswer, recordsOf, runGit } from './git.ts'
 
 export interface WorkTree {

@@ -1,7 +1,7 @@
 /** The entries of a commit, and their contents. Blobs are read in batches, because starting git costs more than reading one. */
 import { parentOf } from '../../engine/check/model/files/paths.ts'
 import { lazy } from '../../engine/std/cache.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { commandLine, recordsOf, runGit, tryGit } from './git.ts'
 import type { WorkTree } from './merge-base.ts'
 

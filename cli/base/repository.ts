@@ -5,7 +5,7 @@
 import type { Repository, Revision } from '../../engine/check/load/base/locate.ts'
 import { workTreeOf } from '../../engine/check/load/files/read-gate.ts'
 import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { withBuiltDependencies } from './built-dependencies.ts'
 import { commitTree } from './commit-tree.ts'
 import { gitAnswer } from './git.ts'

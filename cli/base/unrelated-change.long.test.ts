@@ -7,9 +7,10 @@ import { afterAll, afterEach, beforeEach, expect, test } from 'vitest'
 import { checkSources } from '../../engine/check/run.ts'
 import { withoutOptimizations } from '../../engine/std/cache.ts'
 import { runCommand } from '../../tests/helpers/run-command.ts'
-import { check, optionsOf } from '../check.ts'
-import { parseFlags } from '../command.ts'
+import { parseFlags } from '../arguments/command.ts'
+import { optionsOf } from '../check/run-options.ts'
 import { check as checkWithLibrary } from '../library.ts'
+import { check } from '../subcommands/check.ts'
 
 const start = process.cwd()
 const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'kubefold-unrelated-')))

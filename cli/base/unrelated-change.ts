@@ -15,7 +15,7 @@ import { fileTypesIn } from '../../engine/check/load/pipeline/file-types.ts'
 import { type FileTree, isFile, isFolder } from '../../engine/check/model/files/file-tree.ts'
 import { baseName, join, parentOf } from '../../engine/check/model/files/paths.ts'
 import { isWithin } from '../../engine/std/paths.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { changedFiles } from './changed-files.ts'
 import { mayReferTo } from './file-mentions.ts'
 

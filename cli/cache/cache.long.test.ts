@@ -18,7 +18,7 @@ import { application } from '../../engine/check/load/argocd/fixtures.ts'
 import { folderWith, repositoryWithChange, runBash } from '../../tests/ci/runner.ts'
 import { deployment } from '../../tests/helpers/check-fixtures.ts'
 import { runCommand } from '../../tests/helpers/run-command.ts'
-import { check } from '../check.ts'
+import { check } from '../subcommands/check.ts'
 
 const BROKEN = deployment({ replicas: -1 })
 

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
-import type { ParsedArgs } from '../command.ts'
+import type { ParsedArgs } from '../arguments/command.ts'
 import { cacheFolder } from '../fetch/cache.ts'
 import { isInProject } from '../start/cache-folder.ts'
 

@@ -8,8 +8,8 @@ import { readConfig } from '../../engine/check/config/read.ts'
 import { configSchema } from '../../engine/check/config/schema.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
 import { jsonSchemaOf, jsonSchemaText } from '../../engine/check/schema/json-schema.ts'
-import { UsageError } from '../command.ts'
-import { errorText } from '../printable.ts'
+import { UsageError } from '../arguments/command.ts'
+import { errorText } from '../process/printable.ts'
 import { loadConfig } from './config.ts'
 
 function folderWith(files: Readonly<Record<string, string>>): string {

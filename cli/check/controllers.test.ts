@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { check as checkInMemory, defineController } from '../../engine/index.ts'
-import { check } from '../check.ts'
-import { parseFlags } from '../command.ts'
+import { parseFlags } from '../arguments/command.ts'
+import { check } from '../subcommands/check.ts'
 import { controllersOf, requireNoControllers } from './controllers.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-controllers-'))

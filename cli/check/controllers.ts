@@ -6,8 +6,8 @@
  */
 import type { CheckControllers } from '../../engine/check/model/applications/environment.ts'
 import { checkControllers } from '../../engine/library/check-controllers.ts'
-import { type ParsedArgs, UsageError } from '../command.ts'
-import { loadOptions } from '../module-loader.ts'
+import { type ParsedArgs, UsageError } from '../arguments/command.ts'
+import { loadOptions } from '../disk/module-loader.ts'
 
 export async function controllersOf(args: ParsedArgs): Promise<CheckControllers> {
   const file = args.text('controllers')

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { check } from '../check.ts'
-import { parseFlags } from '../command.ts'
+import { parseFlags } from '../arguments/command.ts'
+import { check } from '../subcommands/check.ts'
 
 const FOLDER = join(import.meta.dirname, '../../tests/checks')
 

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { findConfigIn, type HostPaths } from '../../engine/check/config/find.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 
 export { CONFIG_FILES } from '../../engine/check/config/find.ts'
 

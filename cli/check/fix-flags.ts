@@ -2,8 +2,8 @@
 import { REMEDY_NAMES, type RemedyName } from '../../engine/check/model/results/fix-result.ts'
 import type { Report } from '../../engine/check/model/results/report.ts'
 import { isCheapToFix } from '../../engine/check/report/results/fixable.ts'
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
-import { unknownName } from '../suggest.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
+import { unknownName } from '../arguments/suggest.ts'
 
 export const FIX_FLAGS: Readonly<Record<string, Flag>> = {
   'find-fixes': {

@@ -20,11 +20,11 @@ import { parseDuration } from '../../engine/std/duration.ts'
 import { KUBERNETES_SERIES } from '../../engine/std/kubernetes-version.ts'
 import { similarName } from '../../engine/std/similar-name.ts'
 import type { Millis } from '../../engine/std/time.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
+import { PAGE_FLAG, WORLD_FLAGS } from '../arguments/world-flags.ts'
 import { CLUSTER_FLAGS, CONNECTION_FLAG_NAMES } from '../cluster/flags.ts'
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
 import { CACHE_FLAG, NETWORK_FLAGS } from '../fetch/flags.ts'
 import { flagWords, JOB_FLAGS, JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
-import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 import { FIX_FLAGS } from './fix-flags.ts'
 
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {

@@ -1,7 +1,7 @@
 /** The help of `kubefold check`. Each flag is described where it is defined. */
 import { describeFault, FAULT_KINDS } from '../../engine/search/faults/catalogue.ts'
+import type { CommandHelp } from '../arguments/command.ts'
 import { CONNECTION_FLAG_NAMES } from '../cluster/flags.ts'
-import type { CommandHelp } from '../command.ts'
 import { BUG, INPUT_TASKS, SCALING_TASK } from '../help/shared.ts'
 
 const SAMPLE_CHECK = `apiVersion: kubefold/v1

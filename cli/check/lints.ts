@@ -2,7 +2,7 @@
 
 import type { LintSelection } from '../../engine/check/model/applications/config.ts'
 import { choiceProblem, isEnabled, LINTS, parseSwitch } from '../../engine/check/rules/lints/lints.ts'
-import { columns, type ParsedArgs, UsageError } from '../command.ts'
+import { columns, type ParsedArgs, UsageError } from '../arguments/command.ts'
 
 function parseSetting(setting: string): readonly [string, boolean] {
   const [name = '', value = 'on'] = setting.split('=').map((part) => part.trim())

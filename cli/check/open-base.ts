@@ -7,9 +7,9 @@ import { baseConfigFile, type Current, sourceBase } from '../../engine/check/loa
 import type { Config } from '../../engine/check/model/applications/config.ts'
 import { type FileTree, isFile } from '../../engine/check/model/files/file-tree.ts'
 import type { Base } from '../../engine/check/model/results/base.ts'
+import { UsageError } from '../arguments/command.ts'
 import { repositoryOf } from '../base/repository.ts'
-import { UsageError } from '../command.ts'
-import { printable } from '../printable.ts'
+import { printable } from '../process/printable.ts'
 import { configLoader } from './config.ts'
 
 export const findBase = (request: BaseRequest): LocatedBase =>

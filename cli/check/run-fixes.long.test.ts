@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { deployment, service } from '../../tests/helpers/check-fixtures.ts'
 import { runCommand } from '../../tests/helpers/run-command.ts'
-import { check } from '../check.ts'
+import { check } from '../subcommands/check.ts'
 
 const container = 'ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}'
 const APP = `# The shop.\n${deployment({ replicas: 1, container })}---\n${service()}`

@@ -7,9 +7,9 @@ import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
 import type { Report } from '../../engine/check/model/results/report.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { resolvedOptions } from '../../engine/check/run.ts'
-import type { ParsedArgs } from '../command.ts'
-import { printable, withoutWorkflowCommand } from '../printable.ts'
-import { startProgress } from '../progress.ts'
+import type { ParsedArgs } from '../arguments/command.ts'
+import { printable, withoutWorkflowCommand } from '../process/printable.ts'
+import { startProgress } from '../process/progress.ts'
 import { applyEdits } from './fix/apply-edits.ts'
 
 export interface CheckedFiles {

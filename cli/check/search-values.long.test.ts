@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
 import { runCommand } from '../../tests/helpers/run-command.ts'
-import { check } from '../check.ts'
-import { merge } from '../merge.ts'
+import { check } from '../subcommands/check.ts'
+import { merge } from '../subcommands/merge.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-search-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -6,7 +6,7 @@ import type { ImageFacts } from '../../engine/check/model/applications/image-fac
 import { REMOTE_ROOT } from '../../engine/check/model/files/remote-source.ts'
 import type { RunOptions } from '../../engine/check/options.ts'
 import { imagesToFetch } from '../../engine/check/run.ts'
-import { type ParsedArgs, UsageError } from '../command.ts'
+import { type ParsedArgs, UsageError } from '../arguments/command.ts'
 import { cacheFolder, sha256 } from '../fetch/cache.ts'
 import { readAnswer } from '../fetch/images/image-cache.ts'
 import type { FoundShard } from '../merge/shard-file.ts'

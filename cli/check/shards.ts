@@ -16,7 +16,7 @@ import {
 import type { Base } from '../../engine/check/model/results/base.ts'
 import { withReadListener } from '../../engine/check/queries/reads.ts'
 import manifest from '../../package.json' with { type: 'json' }
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { keyOf, sha256 } from '../fetch/cache.ts'
 import { digestOf, fileDigest } from '../merge/inputs.ts'
 import { damaged, type FoundShard, SHARD_START } from '../merge/shard-file.ts'

@@ -2,7 +2,7 @@
 
 import { fileText } from '../../engine/check/load/files/text.ts'
 import { type BaselineOwner, partToKeep, withKeptPart } from '../../engine/check/report/accept/shared-baseline.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { diskFiles } from '../disk/files.ts'
 import { requireWritable, writeOutput } from '../disk/write-output.ts'
 

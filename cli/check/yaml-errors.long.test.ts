@@ -10,8 +10,9 @@ import { readExercise } from '../../engine/grading/exercise.ts'
 import { cluster } from '../../engine/index.ts'
 import { YAML_FIXES } from '../../engine/std/yaml/explain.ts'
 import '../../engine/parts/index.ts'
-import { check, optionsOf } from '../check.ts'
-import { parseFlags } from '../command.ts'
+import { parseFlags } from '../arguments/command.ts'
+import { check } from '../subcommands/check.ts'
+import { optionsOf } from './run-options.ts'
 
 const CHART = { 'app/Chart.yaml': 'apiVersion: v2\nname: app\nversion: 1.0.0', 'app/templates/a.yaml': '' }
 

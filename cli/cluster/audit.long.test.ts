@@ -9,7 +9,7 @@ import { allFindings } from '../../engine/check/report/results/findings.ts'
 import '../../engine/parts/index.ts'
 import { dumpText, worldOfDump } from '../../tests/diagnosis/dumps.ts'
 import { runCommand } from '../../tests/helpers/run-command.ts'
-import { check } from '../check.ts'
+import { check } from '../subcommands/check.ts'
 import { auditCluster } from './audit-cluster.ts'
 import { deploymentOf, fakeClient, OPTIONS, objectOf, snapshotFor, treeOf } from './fixtures.ts'
 

@@ -3,7 +3,7 @@
  * login for each request. Nothing listens on a port or a socket, and no credential is on a command line.
  */
 import { jsonTextAt } from '../../engine/std/json-value.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
 import { type Context, type ContextChoice, findContext } from './kubeconfig.ts'
 import { type Login, logIn } from './login-plugin.ts'

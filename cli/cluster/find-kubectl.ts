@@ -4,7 +4,7 @@
  */
 import { accessSync, constants, existsSync, realpathSync, statSync } from 'node:fs'
 import { delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 
 export interface KubectlProgram {
   readonly path: string

@@ -1,7 +1,7 @@
 /** The flags that choose a real cluster and how to connect to it, and those that cannot go with them. */
 import { resolve } from 'node:path'
 import { parseDuration } from '../../engine/std/duration.ts'
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
 import type { ClusterChoice } from './kubectl.ts'
 
 /** They have the names and the meanings of kubectl's flags. */

@@ -6,7 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { isIPv6 } from 'node:net'
 import { isMap, type JsonObject, jsonAtPath, jsonListAt, jsonTextAt } from '../../engine/std/json-value.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
 import { withAbsolutePaths } from './relative-paths.ts'
 import { failureText, LOCAL_COMMAND, type Outcome, parsedOutput, run } from './run-program.ts'

@@ -5,7 +5,7 @@
  */
 import type { ReadFailure } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import type { JsonObject } from '../../engine/std/json-value.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { type Connection, type ConnectionChoice, openConnection } from './connection.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
 import { failureText, type Outcome, parsedOutput } from './run-program.ts'

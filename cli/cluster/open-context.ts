@@ -3,8 +3,8 @@
 import { clusterNameOf } from '../../engine/check/model/applications/cluster-snapshot.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { deliverSignals } from '../disk/hold-signals.ts'
-import { errorText, printable } from '../printable.ts'
-import { startTimedProgress } from '../progress.ts'
+import { errorText, printable } from '../process/printable.ts'
+import { startTimedProgress } from '../process/progress.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
 import { type ClusterChoice, type ConnectedClient, connect } from './kubectl.ts'
 

@@ -11,8 +11,8 @@ import {
   observationOfDump,
 } from '../../engine/check/load/observed/dump.ts'
 import type { Observation } from '../../engine/cluster/observed/observation.ts'
-import { UsageError } from '../command.ts'
-import { causeOfReadError } from '../text-file.ts'
+import { UsageError } from '../arguments/command.ts'
+import { causeOfReadError } from '../disk/text-file.ts'
 
 /** `kubectl cluster-info dump` writes two levels of folders. A support bundle has a few more. */
 const MAX_DEPTH = 4

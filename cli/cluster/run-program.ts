@@ -9,8 +9,8 @@ import type { Socket } from 'node:net'
 import { withoutUrlCredentials } from '../../engine/check/load/secrets/credentials.ts'
 import { isMap, type JsonObject } from '../../engine/std/json-value.ts'
 import { unique } from '../../engine/std/lists.ts'
-import { printable } from '../printable.ts'
-import { MAX_TIMER_DELAY } from '../timer-limit.ts'
+import { printable } from '../process/printable.ts'
+import { MAX_TIMER_DELAY } from '../process/timer-limit.ts'
 import type { KubectlProgram } from './find-kubectl.ts'
 
 const MAX_ERROR_LENGTH = 4000

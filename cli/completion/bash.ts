@@ -1,7 +1,7 @@
 /** The completion script for bash. It needs neither the bash-completion package nor a newer bash than the 3.2 of macOS. */
 
 import { shellWord } from '../../engine/std/shell-word.ts'
-import type { Completion } from '../command.ts'
+import type { Completion } from '../arguments/command.ts'
 import type { CommandModel } from './model.ts'
 
 /** The bash command that offers these completions. `:` does nothing. */

@@ -1,5 +1,5 @@
 /** The completion script for fish. */
-import type { Completion } from '../command.ts'
+import type { Completion } from '../arguments/command.ts'
 import type { CommandModel } from './model.ts'
 
 const quoted = (text: string): string => `'${text.replace(/['\\]/g, '\\$&')}'`

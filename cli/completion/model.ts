@@ -1,5 +1,5 @@
 /** The input of the completion script generators, derived from the flag tables. */
-import { type Completion, type Flag, firstSentenceOf, flagsOf, type Subcommand } from '../command.ts'
+import { type Completion, type Flag, firstSentenceOf, flagsOf, type Subcommand } from '../arguments/command.ts'
 
 export interface CommandModel {
   readonly name: string

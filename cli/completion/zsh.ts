@@ -1,7 +1,7 @@
 /** The completion script for zsh. It works both when sourced and as a file `_kubefold` in `$fpath`. */
 
 import { shellWord } from '../../engine/std/shell-word.ts'
-import type { Completion } from '../command.ts'
+import type { Completion } from '../arguments/command.ts'
 import type { CommandModel } from './model.ts'
 
 /** The action of an `_arguments` spec. A single space means that there is nothing to offer. */

@@ -1,6 +1,6 @@
 /** The command-line side of the faults that `kubefold ctl` injects into real clients: its flags, its request and its table. */
 import type { InjectedFault } from '../../engine/library/client-fault-types.ts'
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
 import { WRITE_VERBS } from '../serve/client-faults/read-fault.ts'
 
 export const USER_PREFIX = 'user/'

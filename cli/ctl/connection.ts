@@ -9,8 +9,8 @@ import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { isRecord } from '../../engine/std/json-value.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
-import { UsageError } from '../command.ts'
-import { readTextFile } from '../text-file.ts'
+import { UsageError } from '../arguments/command.ts'
+import { readTextFile } from '../disk/text-file.ts'
 
 export interface Connection {
   readonly context: string

@@ -1,7 +1,7 @@
 /** The command-line side of `kubefold ctl why`: its flags and its request. */
 
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
-import { printableLines } from '../printable.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
+import { printableLines } from '../process/printable.ts'
 import type { ControlRequest } from './client.ts'
 
 export const WHY_FLAGS: Readonly<Record<string, Flag>> = {

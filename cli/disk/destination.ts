@@ -4,7 +4,7 @@
  */
 import { fstatSync, lstatSync, readlinkSync, realpathSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, sep } from 'node:path'
-import { isFileOrDevice } from '../standard-streams.ts'
+import { isFileOrDevice } from '../process/standard-streams.ts'
 
 /** The number of symbolic links that Linux follows in one path before it gives up. */
 const MAX_LINKS = 40

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { loadSources } from '../../engine/check/load/discovery/discover.ts'
 import { configMap, titlesOf } from '../../engine/check/load/discovery/fixtures.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { diskFiles } from './files.ts'
 
 test('symbolic links neither repeat a file nor lead in a circle', () => {

@@ -15,7 +15,7 @@ import {
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import type { FileInfo, FileTree } from '../../engine/check/model/files/file-tree.ts'
 import { unlessFailing } from '../../engine/std/unless-failing.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 
 const MEBIBYTE = 1024 * 1024
 

@@ -3,7 +3,7 @@
  * delivers it in the event loop, after the synchronous work.
  */
 import { setImmediate } from 'node:timers/promises'
-import { ENDING_SIGNALS, raiseAgain } from '../signals.ts'
+import { ENDING_SIGNALS, raiseAgain } from '../process/signals.ts'
 
 let holds = 0
 

@@ -5,7 +5,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { lstatSync, mkdirSync, readdirSync, readlinkSync, rmSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ENDING_SIGNALS, raiseAgain } from '../signals.ts'
+import { ENDING_SIGNALS, raiseAgain } from '../process/signals.ts'
 import { deliverSignals, holdSignals } from './hold-signals.ts'
 
 /** No download takes this long. */

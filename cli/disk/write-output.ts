@@ -2,7 +2,7 @@
 import { accessSync, constants, mkdtempSync, rmdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { isInGitFolder, leavesWorkTree } from '../../engine/check/load/files/read-gate.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { diskFiles } from './files.ts'
 import type { FileToWrite } from './staged-write.ts'
 import { type WriteError, writeFiles } from './write-files.ts'

@@ -9,7 +9,7 @@ import type { GradeResult } from '../../engine/grading/grade.ts'
 import { formatCheckMessage, type Locale } from '../../engine/grading/messages.ts'
 import { alertDetail, type Drill } from '../../exercises/drills/index.ts'
 import { TOPIC_NAMES } from '../../exercises/drills/topics.ts'
-import { columns, type Rows } from '../command.ts'
+import { columns, type Rows } from '../arguments/command.ts'
 import { STRINGS } from './strings.ts'
 
 const indent = (text: string, by = '  '): string => text.replace(/^(?=.)/gm, by)

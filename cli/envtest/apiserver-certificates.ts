@@ -7,10 +7,10 @@ import { X509Certificate } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
+import { readTextFile } from '../disk/text-file.ts'
 import { writeFiles } from '../disk/write-files.ts'
 import { type Certificates, generateCertificates, type KeyPair } from '../serve/certificates.ts'
-import { readTextFile } from '../text-file.ts'
 import type { ApiServerFlags } from './apiserver-flags.ts'
 
 function readKeyPair(certPath: string, keyPath: string): KeyPair {

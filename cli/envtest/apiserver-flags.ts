@@ -18,8 +18,8 @@ import { isIpv4Cidr } from '../../engine/node/kubeadm/config/cluster-configurati
 import { KNOWN_FLAGS } from '../../engine/node/programs/known-flags.ts'
 import { type CommandFlag, commandFlags } from '../../engine/std/command-flags.ts'
 import { parseCidr } from '../../engine/std/ipv4.ts'
-import { UsageError } from '../command.ts'
-import { unknownName } from '../suggest.ts'
+import { UsageError } from '../arguments/command.ts'
+import { unknownName } from '../arguments/suggest.ts'
 
 export interface ApiServerFlags {
   /** The last value of a flag. */

@@ -5,9 +5,9 @@
  */
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
 import type { HostKeys } from '../../engine/std/host-keys.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
+import { readTextFile } from '../disk/text-file.ts'
 import { algorithmOf, hostKeysOf } from '../serve/host-keys.ts'
-import { readTextFile } from '../text-file.ts'
 import type { ApiServerFlags } from './apiserver-flags.ts'
 
 const PEM_BLOCK = /-----BEGIN ([A-Z ]+)-----[^-]*-----END \1-----/g

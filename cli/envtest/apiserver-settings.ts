@@ -9,7 +9,7 @@ import { dispatchWatchEvents } from '../../engine/cluster/watch-dispatch.ts'
 import { simulationContextOf, storeOf, type World } from '../../engine/cluster/world.ts'
 import { getObject } from '../../engine/etcd/store.ts'
 import { nth, parseCidr } from '../../engine/std/ipv4.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import type { ApiServerFlags } from './apiserver-flags.ts'
 
 const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'

@@ -5,13 +5,13 @@
  * A flag in KUBEFOLD_ENVTEST must name a file by its absolute path, and must not have quotes around its value.
  */
 
-import type { ParsedArgs } from '../command.ts'
-import { parseFlags, UsageError } from '../command.ts'
-import { loadInstalledDescriptions } from '../descriptions.ts'
+import type { ParsedArgs } from '../arguments/command.ts'
+import { parseFlags, UsageError } from '../arguments/command.ts'
 import { CLUSTER_FLAGS, initialWorld } from '../serve/initial-world.ts'
 import { startServer } from '../serve/server.ts'
 import { readTokenFile } from '../serve/token-file.ts'
 import { WEBHOOK_FLAGS, webhookOptionsOf } from '../serve/webhooks-flags.ts'
+import { loadInstalledDescriptions } from '../simulation/descriptions.ts'
 import { certificatesFor } from './apiserver-certificates.ts'
 import { parseApiServerFlags } from './apiserver-flags.ts'
 import { hostKeysFor } from './apiserver-keys.ts'

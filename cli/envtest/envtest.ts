@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { EXIT, type ParsedArgs, type Subcommand, UsageError } from '../command.ts'
+import { EXIT, type ParsedArgs, type Subcommand, UsageError } from '../arguments/command.ts'
 import { defaultAssetsFolder, writeAssets } from './assets.ts'
 import type { Stop } from './etcd.ts'
 

@@ -10,7 +10,7 @@ import { createServer, type IncomingMessage } from 'node:http'
 import { resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { commandFlags } from '../../engine/std/command-flags.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { writeFiles } from '../disk/write-files.ts'
 
 /** Stops a program that has started. */

@@ -10,7 +10,7 @@ import { run } from '../../engine/cluster/run.ts'
 import { loadWorld, saveWorld } from '../../engine/cluster/save.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { EPOCH } from '../../engine/std/time.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { localPortOf, WORLD_PATH } from './etcd.ts'
 
 export interface Storage {

@@ -11,9 +11,9 @@ import { frontMatterOf, introductionOf, type ProseFields, shopPathsIn } from '..
 import { variantCount, variantFiles } from '../../engine/grading/variants.ts'
 import { isBelow, isWithin } from '../../engine/std/paths.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
-import { UsageError } from '../command.ts'
-import { unknownName } from '../suggest.ts'
-import { readTextFile } from '../text-file.ts'
+import { UsageError } from '../arguments/command.ts'
+import { unknownName } from '../arguments/suggest.ts'
+import { readTextFile } from '../disk/text-file.ts'
 import { exerciseFieldProblems, proseFieldProblems, referenceProblems } from './schema.ts'
 import { varyProblems } from './vary.ts'
 

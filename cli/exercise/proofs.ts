@@ -13,7 +13,7 @@ import { beginExercise } from '../../engine/grading/setup.ts'
 import { causeOfFailedScene, causeOfUnmetTask } from '../../engine/grading/task-cause.ts'
 import { DATA_FIELDS, variantCount } from '../../engine/grading/variants.ts'
 import { counted } from '../../engine/std/plural.ts'
-import { unknownName } from '../suggest.ts'
+import { unknownName } from '../arguments/suggest.ts'
 import { type ExerciseFolder, variantOf } from './folder.ts'
 
 /** Each entry names its file. */

@@ -1,7 +1,7 @@
 /** The files that `kubefold exercise new` writes: a small exercise that passes its tests, and a page that plays it. */
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { writeFiles } from '../disk/write-files.ts'
 
 const definition = (

@@ -4,7 +4,7 @@ import { parseSelector } from '../../engine/api/selector-parser.ts'
 import { ADD_ON_NAMES } from '../../engine/cluster/presets/add-ons.ts'
 import { type Connections, isPortRange } from '../../engine/conditions/allowed/peers.ts'
 import type { Check, Exercise, Mode, Task } from '../../engine/grading/exercise.ts'
-import { unknownName } from '../suggest.ts'
+import { unknownName } from '../arguments/suggest.ts'
 
 const text = z.string()
 const texts = z.array(text)

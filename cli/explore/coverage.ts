@@ -3,7 +3,7 @@
  * the runs that exercised each property, reached each situation (a notable cluster state) and were affected by each type of fault.
  */
 import { type Coverage, type CoverageCount, coverageGaps } from '../../engine/properties/coverage.ts'
-import { columns } from '../command.ts'
+import { columns } from '../arguments/command.ts'
 
 const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
 

@@ -1,8 +1,8 @@
 /** The flags of `kubefold explore`, and how their values are read. */
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
+import { PAGE_FLAG, WORLD_FLAGS } from '../arguments/world-flags.ts'
+import { readTextFile } from '../disk/text-file.ts'
 import { flagWords, JOB_FLAGS, JOBS_FLAG, SHARD_FLAG } from '../parallel/flags.ts'
-import { readTextFile } from '../text-file.ts'
-import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
 const DEFAULT_RUNS = 300
 const MAX_RUNS = 10_000_000

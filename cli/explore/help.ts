@@ -1,5 +1,5 @@
 /** The help of `kubefold explore`. Each flag is described where it is defined. */
-import type { CommandHelp } from '../command.ts'
+import type { CommandHelp } from '../arguments/command.ts'
 import { BUG, SCALING_TASK } from '../help/shared.ts'
 
 export const EXPLORE_HELP: CommandHelp = {

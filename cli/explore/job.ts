@@ -1,8 +1,8 @@
 /** Implements `kubefold explore --emit-job`, which prints an Indexed Job that runs the search in parallel Pods. */
-import type { ParsedArgs } from '../command.ts'
+import type { ParsedArgs } from '../arguments/command.ts'
+import { presetOf, seedOf } from '../arguments/world-flags.ts'
 import { timeOf } from '../parallel/flags.ts'
 import { indexedJob } from '../parallel/job.ts'
-import { presetOf, seedOf } from '../world-flags.ts'
 import { isExploration, rangeOf, searchArguments } from './flags.ts'
 import { propertiesFor } from './properties.ts'
 

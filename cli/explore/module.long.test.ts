@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { runCommand } from '../../tests/helpers/run-command.ts'
-import { explore } from '../explore.ts'
+import { explore } from '../subcommands/explore.ts'
 
 const EXAMPLE = join(import.meta.dirname, '../../docs/examples/database-operator')
 const BUGGY = join(EXAMPLE, 'buggy.mjs')

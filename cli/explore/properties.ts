@@ -4,7 +4,7 @@
  */
 import { ALL_PROPERTIES } from '../../engine/properties/all.ts'
 import { descriptionOfProperty, type Property } from '../../engine/search/property.ts'
-import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
+import { EXIT, type ParsedArgs, UsageError } from '../arguments/command.ts'
 
 /** The properties that `--only` selects. The `sometimes` properties measure coverage, and are always included. */
 export function propertiesFor(args: ParsedArgs): readonly Property[] {

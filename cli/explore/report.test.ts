@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { type ReplayRecording, readShared } from '../../engine/cluster/history.ts'
-import { parseFlags } from '../command.ts'
+import { parseFlags } from '../arguments/command.ts'
 import { EXPLORE_FLAGS } from './flags.ts'
 import { printExploration } from './report.ts'
 

@@ -12,7 +12,7 @@ import {
   type Searcher,
   type SearchTotals,
 } from '../../engine/properties/search.ts'
-import { startProgress } from '../progress.ts'
+import { startProgress } from '../process/progress.ts'
 import type { RunRange } from './flags.ts'
 
 export interface Target extends Searcher {

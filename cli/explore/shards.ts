@@ -3,7 +3,7 @@
  * and stops at its first violation, so the shards up to the first that found one cover the runs of an unsplit search.
  */
 import type { Coverage, CoverageCount } from '../../engine/properties/coverage.ts'
-import { EXIT, type ParsedArgs, parseFlags, UsageError } from '../command.ts'
+import { EXIT, type ParsedArgs, parseFlags, UsageError } from '../arguments/command.ts'
 import { damaged, type FoundShard, shardLine } from '../merge/shard-file.ts'
 import type { Shard } from '../parallel/flags.ts'
 import { EXPLORE_FLAGS, isExploration, type RunRange, searchArguments } from './flags.ts'

@@ -11,7 +11,7 @@ import { lstatSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync }
 import { homedir } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import type { RemoteSource } from '../../engine/check/model/files/remote-source.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { temporaryName } from '../disk/temporary.ts'
 import { isExactVersion } from './versions.ts'
 

@@ -1,6 +1,6 @@
 /** The flags that concern remote sources. They are the only way to allow more than HTTPS and SSH to public addresses. */
 import { parseDuration } from '../../engine/std/duration.ts'
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
 import type { Network } from './connect.ts'
 import { mirrorHost, parseAllowedHost, systemResolver } from './guard.ts'
 import { parseMirrors } from './mirrors.ts'

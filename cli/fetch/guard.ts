@@ -2,7 +2,7 @@
 import { lookup } from 'node:dns/promises'
 import { isIP } from 'node:net'
 import ipaddr from 'ipaddr.js'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { shownUrl, transient, unavailable } from './failure.ts'
 import { type Mirror, parseUrl } from './mirrors.ts'
 

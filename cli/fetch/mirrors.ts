@@ -1,5 +1,5 @@
 /** `--mirror FROM=TO`: replaces the start of an address. */
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 
 interface Prefix {
   /** Such as `https:`. Without one, FROM matches every scheme, and TO keeps the scheme of the source. */

@@ -17,7 +17,7 @@ import { getOwn } from '../../engine/std/own.ts'
 import { isPromiseFolder, readPromiseFolder } from '../../exercises/promises/disk.ts'
 import { type PromiseFiles, type PromiseTask, promiseIdOf } from '../../exercises/promises/task.ts'
 import earlierPromises from '../../exercises/versions/promises.json' with { type: 'json' }
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { readExerciseFolder } from '../exercise/folder.ts'
 import type { DrillScene, Scene } from './replay.ts'
 import { type Entry, realPathOf } from './submissions.ts'

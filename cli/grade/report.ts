@@ -3,7 +3,7 @@ import { stringify } from 'csv-stringify/sync'
 import stringWidth from 'fast-string-width'
 import { getOwn } from '../../engine/std/own.ts'
 import { counted } from '../../engine/std/plural.ts'
-import { printable, withoutWorkflowCommand } from '../printable.ts'
+import { printable, withoutWorkflowCommand } from '../process/printable.ts'
 import { type Gradebook, isDrill, type Row, type Skipped } from './gradebook.ts'
 
 type Cell = string | number | undefined

@@ -8,7 +8,7 @@ import type { ReplayRecording } from '../../engine/cluster/history.ts'
 import { limitMessage } from '../../engine/std/budget.ts'
 import { isRecord } from '../../engine/std/json-value.ts'
 import { type Files, isRepair, PROMISES_VERSION, REPAIR_LENGTH } from '../../exercises/promises/task.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { FILE_SIZE, SESSIONS } from './limits.ts'
 import { readSession } from './session.ts'
 

@@ -1,6 +1,6 @@
 /** Lays out the paragraphs and tables of the help, for a terminal of some width or, if that is undefined, for a pipe. */
 import { wrapText } from '../../engine/std/wrap-text.ts'
-import { type Block, columns, type Rows } from '../command.ts'
+import { type Block, columns, type Rows } from '../arguments/command.ts'
 
 /** Longer lines are hard to read, however wide the terminal is. */
 const MAX_WIDTH = 120

@@ -1,5 +1,5 @@
 /** The parts of the help that several commands have in common. */
-import type { CommandHelp } from '../command.ts'
+import type { CommandHelp } from '../arguments/command.ts'
 
 type Tasks = NonNullable<CommandHelp['tasks']>
 

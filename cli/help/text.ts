@@ -1,6 +1,6 @@
 /** The texts of `kubefold help`: the list of commands, and the complete and the short help of one command. */
 import { fileURLToPath } from 'node:url'
-import { type Block, type Flag, firstSentenceOf, flagsOf, type Subcommand } from '../command.ts'
+import { type Block, type Flag, firstSentenceOf, flagsOf, type Subcommand } from '../arguments/command.ts'
 import { layOut } from './layout.ts'
 
 /** A screen has 24 lines, and the prompt takes one. */

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os'
 import { parseDuration } from '../../engine/std/duration.ts'
 import { shellWord } from '../../engine/std/shell-word.ts'
 import type { Millis } from '../../engine/std/time.ts'
-import { type Flag, type ParsedArgs, type Syntax, UsageError } from '../command.ts'
+import { type Flag, type ParsedArgs, type Syntax, UsageError } from '../arguments/command.ts'
 
 export const JOBS_FLAG: Flag = {
   value: 'N',

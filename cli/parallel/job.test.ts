@@ -4,8 +4,8 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import manifest from '../../package.json' with { type: 'json' }
 import { runCommand } from '../../tests/helpers/run-command.ts'
-import { parseFlags } from '../command.ts'
-import { explore } from '../explore.ts'
+import { parseFlags } from '../arguments/command.ts'
+import { explore } from '../subcommands/explore.ts'
 import { indexedJob } from './job.ts'
 
 const DOCKERFILE = 'docs/examples/kubefold.Dockerfile'

@@ -10,7 +10,7 @@
  */
 import { formatYaml } from '../../engine/std/yaml.ts'
 import manifest from '../../package.json' with { type: 'json' }
-import { EXIT, type ParsedArgs, UsageError } from '../command.ts'
+import { EXIT, type ParsedArgs, UsageError } from '../arguments/command.ts'
 import { jobsOf, shardCountOf } from './flags.ts'
 
 export interface JobSearch {

@@ -1,8 +1,8 @@
 /** Worker threads change nothing in a report. Here the main thread can claim only one item of each batch, so workers do the rest. */
 import { expect, test, vi } from 'vitest'
 import { runCommand, withoutTimes } from '../../tests/helpers/run-command.ts'
-import { check } from '../check.ts'
-import { explore } from '../explore.ts'
+import { check } from '../subcommands/check.ts'
+import { explore } from '../subcommands/explore.ts'
 import { ONE_JOB } from './flags.ts'
 import { withPool } from './pool.ts'
 

@@ -9,7 +9,7 @@ import type { ClusterSnapshot } from '../../engine/check/model/applications/clus
 import type { ImageFacts } from '../../engine/check/model/applications/image-facts.ts'
 import { BATCH_IDS, type Batch, type Executor, IN_ORDER } from '../../engine/check/model/executor.ts'
 import type { Millis } from '../../engine/std/time.ts'
-import { collectGarbageSooner } from '../tune-v8.ts'
+import { collectGarbageSooner } from '../process/tune-v8.ts'
 import { type Claims, canShare, claimedCount, close, newClaims, reach } from './claims.ts'
 import type { Jobs } from './flags.ts'
 import { type Lanes, newLanes, queueOf } from './queue.ts'

@@ -5,10 +5,10 @@ import { isFolder } from '../../engine/check/model/files/file-tree.ts'
 import type { ApplicationObjects, RenderChoices } from '../../engine/check/render.ts'
 import { counted } from '../../engine/std/plural.ts'
 import { formatYaml } from '../../engine/std/yaml.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../arguments/command.ts'
 import { diskFiles } from '../disk/files.ts'
 import { writeOutputs } from '../disk/write-output.ts'
-import { printable } from '../printable.ts'
+import { printable } from '../process/printable.ts'
 
 const MAX_FILE_NAME_BYTES = 200
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { type Executor, IN_ORDER, inTime, mapWith } from '../../engine/check/model/executor.ts'
-import { InconclusiveError } from '../command.ts'
+import { InconclusiveError } from '../arguments/command.ts'
 import { deadlineAfter, searchBefore } from './deadline.ts'
 
 const DEADLINE = 1e12

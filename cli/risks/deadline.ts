@@ -6,8 +6,8 @@
 import { runInNewContext } from 'node:vm'
 import type { Executor } from '../../engine/check/model/executor.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
-import { InconclusiveError } from '../command.ts'
-import { MAX_TIMER_DELAY } from '../timer-limit.ts'
+import { InconclusiveError } from '../arguments/command.ts'
+import { MAX_TIMER_DELAY } from '../process/timer-limit.ts'
 
 /** How long a step that is in progress at the end of `--time` may go on. */
 const GRACE = seconds(5)

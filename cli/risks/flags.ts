@@ -2,8 +2,8 @@
 
 import { HARM_TYPES } from '../../engine/check/model/risks/risk-report.ts'
 import { parseThreshold, THRESHOLD_SYNTAX, type Threshold } from '../../engine/check/report/risks/verdict.ts'
+import { type Flag, type ParsedArgs, parseFlags, UsageError } from '../arguments/command.ts'
 import { CHECK_FLAGS, FLAGS_SHARED_WITH_RISKS } from '../check/flags.ts'
-import { type Flag, type ParsedArgs, parseFlags, UsageError } from '../command.ts'
 import { diskFiles } from '../disk/files.ts'
 import { flagWords } from '../parallel/flags.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { riskRunOf, SHOP } from '../../engine/check/report/risks/fixtures.ts'
-import { parseFlags } from '../command.ts'
+import { parseFlags } from '../arguments/command.ts'
 import { RISKS_FLAGS } from './flags.ts'
 import { nextStepOf } from './next-step.ts'
 

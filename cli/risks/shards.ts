@@ -6,6 +6,8 @@
 import type { Executor } from '../../engine/check/model/executor.ts'
 import { performExperiments } from '../../engine/check/risks/find-risks.ts'
 import manifest from '../../package.json' with { type: 'json' }
+import { EXIT, type ParsedArgs, parseFlags, UsageError } from '../arguments/command.ts'
+import { requireShardable } from '../check/run-options.ts'
 import {
   baseVerifiedAgainstShard,
   baseWithDigestRecording,
@@ -15,8 +17,6 @@ import {
   requireInputs,
   withoutShardFiles,
 } from '../check/shards.ts'
-import { requireShardable } from '../check.ts'
-import { EXIT, type ParsedArgs, parseFlags, UsageError } from '../command.ts'
 import { sha256 } from '../fetch/cache.ts'
 import { NETWORK_FLAGS } from '../fetch/flags.ts'
 import { type FoundShard, shardLine } from '../merge/shard-file.ts'

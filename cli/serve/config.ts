@@ -15,9 +15,9 @@ import { beginHistory } from '../../engine/cluster/history.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import type { ImageRule } from '../../engine/images/registry/image-settings.ts'
 import type { MachineSpecification } from '../../engine/node/machine-state.ts'
+import { UsageError } from '../arguments/command.ts'
 import { loadConfig } from '../check/config.ts'
 import { findingsText } from '../check/report/text.ts'
-import { UsageError } from '../command.ts'
 import { diskFiles } from '../disk/files.ts'
 
 export interface Described {

@@ -1,8 +1,8 @@
 /** Compares the flags that describe a new cluster with those that a stored cluster was created with. */
 import { createHash } from 'node:crypto'
 import { getOwn } from '../../engine/std/own.ts'
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
-import { readTextFile } from '../text-file.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
+import { readTextFile } from '../disk/text-file.ts'
 import type { Settings } from './data-file.ts'
 import { CLUSTER_FLAGS } from './initial-world.ts'
 

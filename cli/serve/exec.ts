@@ -24,7 +24,7 @@ import {
   writeToSession,
 } from '../../engine/node/session.ts'
 import { END_OF_INPUT } from '../../engine/std/control-keys.ts'
-import type { LiveWorld } from '../live-world.ts'
+import type { LiveWorld } from '../simulation/live-world.ts'
 import { type Channels, endStream, endWithStatus } from './channels.ts'
 import { relayOutput } from './relay-output.ts'
 import { forwardStdin } from './stdin.ts'

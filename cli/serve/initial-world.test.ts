@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { clusterFrom } from '../../engine/index.ts'
-import { parseFlags } from '../command.ts'
+import { parseFlags } from '../arguments/command.ts'
 import { CLUSTER_FLAGS, initialWorld } from './initial-world.ts'
 
 const start = async (...argv: string[]) => clusterFrom(await initialWorld(parseFlags({ flags: CLUSTER_FLAGS }, argv)))

@@ -12,9 +12,9 @@ import type { ImageSettings } from '../../engine/images/registry/image-settings.
 import { ADD_ON_STARTUP, installAddOns, unknownAddOn } from '../../engine/library/add-ons.ts'
 import { sortedValues } from '../../engine/std/sorted.ts'
 import { EPOCH, type Millis, minutes } from '../../engine/std/time.ts'
-import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
-import { unknownName } from '../suggest.ts'
-import { createWorld, presetOf, seedOf, WORLD_FLAGS } from '../world-flags.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../arguments/command.ts'
+import { unknownName } from '../arguments/suggest.ts'
+import { createWorld, presetOf, seedOf, WORLD_FLAGS } from '../arguments/world-flags.ts'
 import { OPTIONAL_PLUGINS, withEnabledPlugins } from './admission-plugins.ts'
 import type { Described } from './config.ts'
 

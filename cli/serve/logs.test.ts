@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { run } from '../../engine/cluster/run.ts'
 import { cluster, seconds, type World } from '../../engine/index.ts'
-import type { LiveWorld } from '../live-world.ts'
+import type { LiveWorld } from '../simulation/live-world.ts'
 import { streamLog } from './logs.ts'
 
 /** A world that advances by `pace` on every read, as on a slow computer. */

@@ -9,7 +9,7 @@ import { recordIn } from '../../engine/node/kubelet/compact-pod.ts'
 import type { LogOptions } from '../../engine/node/log.ts'
 import { unreadText } from '../../engine/std/copy-suffix.ts'
 import { getSorted } from '../../engine/std/sorted.ts'
-import type { LiveWorld } from '../live-world.ts'
+import type { LiveWorld } from '../simulation/live-world.ts'
 import { encodeText } from './bytes.ts'
 import { isolated } from './isolate.ts'
 

@@ -7,7 +7,7 @@
 import { Duplex } from 'node:stream'
 import { portsIn } from '../../engine/apiserver/admission/policies/connect-options.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
-import type { LiveWorld } from '../live-world.ts'
+import type { LiveWorld } from '../simulation/live-world.ts'
 import { type Channels, sendBytes, sendOn } from './channels.ts'
 import { connectToPod } from './pod-port.ts'
 import { serveSpdy } from './spdy.ts'

@@ -5,7 +5,7 @@ import type { Machine } from '../../engine/node/machine-state.ts'
 import type { SessionState } from '../../engine/node/session.ts'
 import { unreadText } from '../../engine/std/copy-suffix.ts'
 import { getSorted } from '../../engine/std/sorted.ts'
-import type { LiveWorld } from '../live-world.ts'
+import type { LiveWorld } from '../simulation/live-world.ts'
 import { CHANNEL, type Channels, sendOn, translateNewlines } from './channels.ts'
 import { isolated } from './isolate.ts'
 

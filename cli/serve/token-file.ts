@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/authentication/token/tokenfile/tokenfile.go
  */
 import type { User } from '../../engine/apiserver/request.ts'
-import { UsageError } from '../command.ts'
-import { readTextFile } from '../text-file.ts'
+import { UsageError } from '../arguments/command.ts'
+import { readTextFile } from '../disk/text-file.ts'
 
 /** One CSV field: a quoted one (group 1) or a plain one (group 2), and the comma or the end of the line (group 3). */
 const CELL = /\s*(?:"((?:[^"]|"")*)"|([^,"]*))\s*(,|$)/gy

@@ -1,5 +1,5 @@
 /** The webhook flags of `serve`, which `envtest` also reads from its environment variable. */
-import type { Flag, ParsedArgs } from '../command.ts'
+import type { Flag, ParsedArgs } from '../arguments/command.ts'
 import type { WebhookOptions } from './webhooks-client.ts'
 
 export const WEBHOOK_FLAGS: Readonly<Record<string, Flag>> = {

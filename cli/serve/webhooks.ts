@@ -19,7 +19,7 @@ import type { HostCall, WebhookAnswers, WebhookProgress } from '../../engine/clu
 import type { World } from '../../engine/cluster/world.ts'
 import { sortedEntries } from '../../engine/std/sorted.ts'
 import type { Millis } from '../../engine/std/time.ts'
-import type { LiveWorld } from '../live-world.ts'
+import type { LiveWorld } from '../simulation/live-world.ts'
 import { newWebhookClient, type WebhookOptions } from './webhooks-client.ts'
 
 export interface Webhooks {

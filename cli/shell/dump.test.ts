@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { sampleDump } from '../../tests/helpers/sample-dump.ts'
-import { parseFlags } from '../command.ts'
-import { shell } from '../shell.ts'
+import { parseFlags } from '../arguments/command.ts'
+import { shell } from '../subcommands/shell.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'kubefold-dump-'))
 

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
-import { liveWorld } from '../live-world.ts'
+import { liveWorld } from '../simulation/live-world.ts'
 import { runInteractive } from './interactive.ts'
 import '../../engine/parts/index.ts'
 

@@ -11,8 +11,8 @@ import { type PrintedText, promptOf } from '../../engine/cluster/terminal/termin
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { NO_EDITOR_LINE } from '../../engine/shell/commands/editors.ts'
 import { type Millis, seconds } from '../../engine/std/time.ts'
-import type { LiveWorld } from '../live-world.ts'
-import { exitWhenOutputCloses } from '../standard-streams.ts'
+import { exitWhenOutputCloses } from '../process/standard-streams.ts'
+import type { LiveWorld } from '../simulation/live-world.ts'
 import { type HostCommands, hostAnswer, lineFact } from './host-commands.ts'
 import { isQuiet, lastCode, pendingPromptOf, printedReader, type Reader, TERMINAL, waitsForEditor } from './printed.ts'
 

@@ -1,6 +1,6 @@
 /** The files in dist/cli that hold all code, as the entry points beside them see them in Node. */
 import { createRequire } from 'node:module'
-import { importFile } from '../import-file.ts'
+import { importFile } from '../process/import-file.ts'
 import { type ChunkFile, chunkIn, evaluateEntryPoint, type Host, MODULES } from './chunks.ts'
 
 /** Set by the build, from the smallest file to the largest. Each name contains a hash of all files. */

@@ -1,5 +1,5 @@
 /** Evaluates the chunks of the bundle that the command and the library share (scripts/build/chunks.js). */
-import type { importFile } from '../import-file.ts'
+import type { importFile } from '../process/import-file.ts'
 
 /** What a chunk needs from the entry point that has loaded it. */
 export interface Host {

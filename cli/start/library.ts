@@ -1,6 +1,6 @@
 /** Becomes dist/cli/library.js, together with the imports and exports that the build adds. It uses no module of Node by import. */
 
-import { importFile } from '../import-file.ts'
+import { importFile } from '../process/import-file.ts'
 import { type ChunkFile, chunkIn, evaluateEntryPoint, type Host, LIBRARY } from './chunks.ts'
 
 /** In a browser, the modules of Node are empty. */

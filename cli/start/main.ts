@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
 import { lazy } from '../../engine/std/cache.ts'
-import { tuneV8 } from '../tune-v8.ts'
+import { tuneV8 } from '../process/tune-v8.ts'
 import { BUNDLE_URLS, HOST } from './bundle.ts'
 import { chooseCacheFolder } from './cache-folder.ts'
 import { type Chunk, type ChunkFile, evaluateEntryPoint, MODULES } from './chunks.ts'

@@ -6,7 +6,7 @@
 
 import { loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
-import { startProgress } from '../../cli/progress.ts'
+import { startProgress } from '../../cli/process/progress.ts'
 import { FULL_SIZE } from '../../tests/bench/gitops-repository.ts'
 import { BUG_GOALS } from './bugs.ts'
 import { CHECK_GOALS } from './check.ts'

@@ -162,7 +162,7 @@ const embedFirstWorld = {
 const importThroughHost = {
   name: 'import-through-host',
   setup(build) {
-    build.onLoad({ filter: /cli[\\/]import-file\.ts$/ }, () => ({
+    build.onLoad({ filter: /cli[\\/]process[\\/]import-file\.ts$/ }, () => ({
       contents: 'export const importFile = $host.importFile',
     }))
   },
@@ -193,7 +193,7 @@ const STORED_WORLDS = 'scripts/build/stored-worlds.ts'
 const ENTRY_POINTS = [MODULES, LIBRARY, STORED_WORLDS]
 
 /** What `kubefold version` and `kubefold help` need. Every other subcommand needs it too. */
-const START = [MODULES, 'engine/parts/index.ts', 'cli/command-line.ts', 'cli/version.ts']
+const START = [MODULES, 'engine/parts/index.ts', 'cli/command-line.ts', 'cli/subcommands/version.ts']
 
 /** The files in cli/start that load the bundle in Node: the command, and the library's `listen` and `exploreProcess`. */
 const NODE_LOADERS = ['main', 'cluster-server', 'explore-process']

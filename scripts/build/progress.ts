@@ -1,5 +1,5 @@
 /** Shows what the build is doing. It writes to stderr, because programs parse the stdout of `npm pack`. */
-import { startProgress } from '../../cli/progress.ts'
+import { startProgress } from '../../cli/process/progress.ts'
 import type { Target } from './targets.js'
 
 /** Targets are built at the same time, and share one line. */

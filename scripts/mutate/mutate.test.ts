@@ -93,7 +93,7 @@ test('an inline snapshot is compared without its indentation', () => {
 
 test('the checker is tested with its own tests and those of the command that run in process', () => {
   const files = defaultTestFiles([join('engine', 'check')])
-  expect(files).toContain(join('cli', 'check.test.ts'))
+  expect(files).toContain(join('cli', 'subcommands', 'check.test.ts'))
   expect(files).toContain(join('engine', 'library', 'cluster.test.ts'))
   expect(files).toContain(join('tests', 'rules', 'check.test.ts'))
   expect(files).not.toContain(join('cli', 'main.long.test.ts'))

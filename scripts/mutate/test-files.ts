@@ -6,7 +6,7 @@ import { ISOLATED, OWN_ENGINE, TRANSFORMED } from '../../tests/helpers/suites.ts
 const CHECKER_TESTS = [
   'engine/check/**/*.test.ts',
   'engine/library/cluster{,.long}.test.ts',
-  'cli/{check,disk}/**/*.test.ts',
+  'cli/{check,disk,process,simulation,subcommands}/**/*.test.ts',
   'cli/*.test.ts',
   'tests/faults/{checks,webhook-failures}{,.long}.test.ts',
   'tests/shortcuts/{queries,unrendered-units}{,.long}.test.ts',
@@ -23,9 +23,10 @@ const ENGINE_TESTS = [
 
 /** A mutant is active in this process only, and the runner has no module mocks, `expect.poll` or loader of Vite. */
 const UNUSABLE = [
-  'cli/{completion,drill,init,main,merge,serve}.long.test.ts',
+  'cli/{main,usage}.long.test.ts',
+  'cli/subcommands/{completion,ctl,drill,init,merge,serve}.long.test.ts',
   'cli/check/watch/session.long.test.ts',
-  'cli/{ctl,internet,live-world,usage}{,.long}.test.ts',
+  'cli/simulation/{internet,live-world}{,.long}.test.ts',
   ...ISOLATED,
   ...OWN_ENGINE,
   ...TRANSFORMED,

@@ -1,5 +1,5 @@
 /** The text that `npm run mutants -- --risks` prints. */
-import { EXIT } from '../../cli/command.ts'
+import { EXIT } from '../../cli/arguments/command.ts'
 import { groupBy } from '../../engine/std/group-by.ts'
 import { uniqueSorted } from '../../engine/std/lists.ts'
 import type { GatedMutant, GateResult, GateTrial } from './gate-trial.ts'

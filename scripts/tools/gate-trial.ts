@@ -1,6 +1,8 @@
 /** Runs `kubefold risks new --base old --fail-on outage` on the mutants of one application, in this process and without trials of fixes. */
-import { check, optionsOf } from '../../cli/check.ts'
-import { EXIT, parseFlags } from '../../cli/command.ts'
+
+import { EXIT, parseFlags } from '../../cli/arguments/command.ts'
+import { optionsOf } from '../../cli/check/run-options.ts'
+import { check } from '../../cli/subcommands/check.ts'
 import type { Batch, Executor } from '../../engine/check/model/executor.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { headline } from '../../engine/check/model/findings/finding.ts'

@@ -1,5 +1,5 @@
 /** The text that `npm run mutants` prints. */
-import { EXIT } from '../../cli/command.ts'
+import { EXIT } from '../../cli/arguments/command.ts'
 import { uniqueSorted } from '../../engine/std/lists.ts'
 import { type Checked, type CheckedMutant, MODES, type Mode, type Trial } from './mutant-trial.ts'
 

@@ -1,7 +1,8 @@
 /** Checks applications and a sample of their mutants in this process, as `kubefold check` would. */
 
-import { check, optionsOf } from '../../cli/check.ts'
-import { EXIT, parseFlags } from '../../cli/command.ts'
+import { EXIT, parseFlags } from '../../cli/arguments/command.ts'
+import { optionsOf } from '../../cli/check/run-options.ts'
+import { check } from '../../cli/subcommands/check.ts'
 import { initialConfig } from '../../engine/check/init.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { findingText, headline } from '../../engine/check/model/findings/finding.ts'

@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { EXIT } from '../../cli/command.ts'
+import { EXIT } from '../../cli/arguments/command.ts'
 import { gateMisses, gateSummary } from './gate-report.ts'
 import { type GateTrial, runGateTrial } from './gate-trial.ts'
 import { trialDetails, trialSummary } from './mutant-report.ts'

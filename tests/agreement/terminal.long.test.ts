@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { check } from '../../cli/check.ts'
-import { EXIT, parseFlags, UsageError } from '../../cli/command.ts'
+import { EXIT, parseFlags, UsageError } from '../../cli/arguments/command.ts'
+import { check } from '../../cli/subcommands/check.ts'
 import { cluster } from '../../engine/index.ts'
 
 type Files = Readonly<Record<string, string>>

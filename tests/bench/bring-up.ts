@@ -5,7 +5,7 @@
  *
  * node --expose-gc tests/bench/bring-up.ts NODES PODS
  */
-import { tuneV8 } from '../../cli/tune-v8.ts'
+import { tuneV8 } from '../../cli/process/tune-v8.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'

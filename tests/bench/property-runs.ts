@@ -6,7 +6,7 @@
  * node tests/bench/property-runs.ts SECONDS
  */
 
-import { tuneV8 } from '../../cli/tune-v8.ts'
+import { tuneV8 } from '../../cli/process/tune-v8.ts'
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run, settle } from '../../engine/cluster/run.ts'

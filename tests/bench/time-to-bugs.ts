@@ -8,7 +8,7 @@
  */
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { tuneV8 } from '../../cli/tune-v8.ts'
+import { tuneV8 } from '../../cli/process/tune-v8.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import type { EachFact } from '../../engine/search/property.ts'
 import type { PropertyRun } from '../../engine/search/property-run.ts'

@@ -4,7 +4,7 @@
  *
  * node tests/bench/whole-cluster-runs.ts RUNS
  */
-import { tuneV8 } from '../../cli/tune-v8.ts'
+import { tuneV8 } from '../../cli/process/tune-v8.ts'
 import { formatCounterexample, search } from '../../engine/properties/search.ts'
 import { presetTask } from '../../engine/properties/workloads/preset-task.ts'
 import '../../engine/parts/index.ts'

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { mergingExecutor } from '../../cli/check/shards.ts'
 import { shardsIn } from '../../cli/merge/shard-file.ts'
-import { merge } from '../../cli/merge.ts'
+import { merge } from '../../cli/subcommands/merge.ts'
 import { BATCH_IDS } from '../../engine/check/model/executor.ts'
 import { runCommand } from '../helpers/run-command.ts'
 

@@ -26,9 +26,9 @@ const EXCEPTIONS = {
   'cli/explore/process/launch.ts': 'the temporary files of a controller',
   'cli/explore/process/log-files.ts': 'logs, which grow in a new folder',
   'cli/fetch/cache.ts': 'a cache',
+  'cli/process/standard-streams.ts': 'standard output',
   'cli/serve/data-file.ts': 'records with checksums, which it appends to a log',
   'cli/serve/data-lock.ts': 'an empty lock file',
-  'cli/standard-streams.ts': 'standard output',
   'cli/start/code-cache.ts': 'a cache',
 }
 

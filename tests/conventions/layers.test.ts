@@ -183,10 +183,13 @@ test('no folder of the checker imports from a folder that depends on it', () => 
   expect(cyclesOf([...importsByFolder.keys()], targetsOf)).toEqual([])
 })
 
-/** The same order for the folders of `cli`. The files beside them are the subcommands' entry points, and small shared helpers. */
+/** The same order for the folders of `cli`. The files beside them are the entry points of the command, the library and the reports' script. */
 const COMMAND_LAYERS = [
+  'arguments',
+  'process',
   'help',
   'disk',
+  'simulation',
   'parallel',
   'merge',
   'base',
@@ -210,6 +213,7 @@ const COMMAND_LAYERS = [
   'completion',
   'start',
   'cache',
+  'subcommands',
 ]
 
 const commandLayerOf = (path: string) => /^cli\/([^/]+)\//.exec(path)?.[1]

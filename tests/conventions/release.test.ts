@@ -1,7 +1,7 @@
 /** The version is the same in the package, the command, the manual and the changelog. */
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { version } from '../../cli/version.ts'
+import { version } from '../../cli/subcommands/version.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { runCommand } from '../helpers/run-command.ts'
 

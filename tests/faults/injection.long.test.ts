@@ -1,8 +1,8 @@
 /** Every fault of the catalogue can be injected through every front end. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { liveWorld } from '../../cli/live-world.ts'
 import { OPERATIONS } from '../../cli/serve/control/operations.ts'
+import { liveWorld } from '../../cli/simulation/live-world.ts'
 import { runUntil } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { scheduleIncidents } from '../../engine/grading/background-activity.ts'

@@ -1,8 +1,8 @@
 /** A value that reaches a Secret is in no report, whatever is broken or changed near it. docs/reports.md promises what this tests. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { UsageError } from '../../cli/arguments/command.ts'
 import { configLoader } from '../../cli/check/config.ts'
-import { UsageError } from '../../cli/command.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { outputsOf } from '../helpers/report-outputs.ts'
 import { runParameters } from './fuzz.ts'

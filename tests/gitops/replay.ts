@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { onTestFinished, vi } from 'vitest'
 import { parse } from 'yaml'
-import { check } from '../../cli/check.ts'
 import { serve, temporaryFolder } from '../../cli/fetch/test-servers.ts'
-import { render } from '../../cli/render.ts'
+import { check } from '../../cli/subcommands/check.ts'
+import { render } from '../../cli/subcommands/render.ts'
 import type { ObjectChange } from '../../engine/check/model/results/change-result.ts'
 import type { JsonObject } from '../../engine/std/json-value.ts'
 import {

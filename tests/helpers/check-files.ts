@@ -1,7 +1,9 @@
 /** Runs `kubefold check` with its flags on files in memory. */
+
+import { parseFlags } from '../../cli/arguments/command.ts'
+import { optionsOf } from '../../cli/check/run-options.ts'
 import { withTimeNotes } from '../../cli/check/time-budget.ts'
-import { check, optionsOf } from '../../cli/check.ts'
-import { parseFlags } from '../../cli/command.ts'
+import { check } from '../../cli/subcommands/check.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { findingText } from '../../engine/check/model/findings/finding.ts'
 import type { Report } from '../../engine/check/model/results/report.ts'

@@ -1,6 +1,8 @@
 /** Runs the search for verified fixes on files in memory. */
-import { optionsOf, check as subcommand } from '../../cli/check.ts'
-import { parseFlags } from '../../cli/command.ts'
+
+import { parseFlags } from '../../cli/arguments/command.ts'
+import { optionsOf } from '../../cli/check/run-options.ts'
+import { check as subcommand } from '../../cli/subcommands/check.ts'
 import { withChangedFiles } from '../../engine/check/fixes/patch/draft.ts'
 import { findFixes } from '../../engine/check/fixes/search/find-fixes.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'

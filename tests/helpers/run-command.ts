@@ -1,6 +1,6 @@
 /** Runs a subcommand in this process, and captures what it prints. */
 import { vi } from 'vitest'
-import { parseFlags, type Subcommand } from '../../cli/command.ts'
+import { parseFlags, type Subcommand } from '../../cli/arguments/command.ts'
 
 export async function runCommand(
   command: Subcommand,

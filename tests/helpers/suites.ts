@@ -16,7 +16,7 @@ export const OWN_ENGINE = [
 /** These replace other modules. All other files share the engine, because importing the engine takes longer than most of them do. */
 export const ISOLATED = [
   'cli/parallel/large-input.long.test.ts',
-  'cli/merge.long.test.ts',
+  'cli/subcommands/merge.long.test.ts',
   'cli/parallel/pool.long.test.ts',
   'lessons/site/features/map/exam-topic.long.test.ts',
   'lessons/site/session/worker/stored-states.long.test.ts',

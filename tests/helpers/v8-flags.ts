@@ -8,7 +8,7 @@ export const V8_FLAGS = [
   '--max-semi-space-size=128',
   '--initial-old-space-size=1024',
   '--single-threaded-gc',
-  // The command uses these too, and cli/tune-v8.ts explains them.
+  // The command uses these too, and cli/process/tune-v8.ts explains them.
   '--no-allocation-site-pretenuring',
   '--max-valid-polymorphic-map-count=24',
   '--max-inlined-bytecode-size-cumulative=300',

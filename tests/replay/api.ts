@@ -5,8 +5,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describeColumn } from '../../cli/column-descriptions.ts'
-import { loadInstalledDescriptions } from '../../cli/descriptions.ts'
+import { describeColumn } from '../../cli/simulation/column-descriptions.ts'
+import { loadInstalledDescriptions } from '../../cli/simulation/descriptions.ts'
 import type { IncludeObject } from '../../engine/api/table.ts'
 import type { WebhookCall } from '../../engine/apiserver/admission/policies/webhooks.ts'
 import type { ResponseFormat } from '../../engine/apiserver/http/content-negotiation.ts'

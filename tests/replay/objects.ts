@@ -4,7 +4,7 @@
  * are normalized: UIDs, server-set timestamps, generated suffixes and allocated addresses.
  */
 import { join } from 'node:path'
-import { loadInstalledDescriptions } from '../../cli/descriptions.ts'
+import { loadInstalledDescriptions } from '../../cli/simulation/descriptions.ts'
 import { jsonPatch, type Operation } from '../../engine/api/json-patch.ts'
 import type { KubeObject } from '../../engine/api/object.ts'
 import type { ApiServer } from '../../engine/apiserver/server.ts'

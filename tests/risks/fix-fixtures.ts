@@ -1,6 +1,8 @@
 /** Runs `kubefold risks --fix` on files in memory. */
-import { check, optionsOf } from '../../cli/check.ts'
-import { parseFlags } from '../../cli/command.ts'
+
+import { parseFlags } from '../../cli/arguments/command.ts'
+import { optionsOf } from '../../cli/check/run-options.ts'
+import { check } from '../../cli/subcommands/check.ts'
 import { findRiskFixes } from '../../engine/check/fixes/search/fix-risks.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { findRisks, type RiskOptions } from '../../engine/check/risks/find-risks.ts'

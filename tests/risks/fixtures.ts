@@ -1,8 +1,9 @@
 /** Runs `kubefold risks` on files in memory, and the Checks that it saves. */
 
 import { expect } from 'vitest'
-import { check, optionsOf } from '../../cli/check.ts'
-import { parseFlags } from '../../cli/command.ts'
+import { parseFlags } from '../../cli/arguments/command.ts'
+import { optionsOf } from '../../cli/check/run-options.ts'
+import { check } from '../../cli/subcommands/check.ts'
 import { withEdit } from '../../engine/check/fixes/patch/field-edits.ts'
 import { readManifests } from '../../engine/check/load/files/read-manifests.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { check as checkCommand } from '../../cli/check.ts'
+import { check as checkCommand } from '../../cli/subcommands/check.ts'
 import { check } from '../../engine/index.ts'
 import { runCommand } from '../helpers/run-command.ts'
 import { manifestFile, revisions, server, service } from './check-fixtures.ts'

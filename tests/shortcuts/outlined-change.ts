@@ -1,8 +1,9 @@
 /** Checks a change in memory with and without outlines, and compares the reports. */
 import '../../engine/parts/index.ts'
 import { expect } from 'vitest'
-import { check as command, optionsOf } from '../../cli/check.ts'
-import { parseFlags } from '../../cli/command.ts'
+import { parseFlags } from '../../cli/arguments/command.ts'
+import { optionsOf } from '../../cli/check/run-options.ts'
+import { check as command } from '../../cli/subcommands/check.ts'
 import { loadChange } from '../../engine/check/changes/load-base.ts'
 import { withKubernetesVersion } from '../../engine/check/deploy/versions/with-target.ts'
 import { OUTLINE_THRESHOLD } from '../../engine/check/load/discovery/scan.ts'

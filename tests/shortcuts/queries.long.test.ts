@@ -1,8 +1,9 @@
 /** Names the queries that are computed again after an edit. */
 import '../../engine/parts/index.ts'
 import { describe, expect, test } from 'vitest'
-import { check, optionsOf } from '../../cli/check.ts'
-import { parseFlags } from '../../cli/command.ts'
+import { parseFlags } from '../../cli/arguments/command.ts'
+import { optionsOf } from '../../cli/check/run-options.ts'
+import { check } from '../../cli/subcommands/check.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
 import { startRecording } from '../../engine/check/queries/recording.ts'
 import { beginRun, newQueryStore } from '../../engine/check/queries/store.ts'

@@ -2,8 +2,8 @@
 import type { SafeEdits } from '../../../engine/check/fixes/search/safety-gate.ts'
 import type { FileTree } from '../../../engine/check/model/files/file-tree.ts'
 import { editablePathsOf, type RunOptions } from '../../../engine/check/options.ts'
-import type { ParsedArgs } from '../../command.ts'
-import { printable } from '../../printable.ts'
+import type { ParsedArgs } from '../../arguments/command.ts'
+import { printable } from '../../process/printable.ts'
 import { confirmSecondReplicas } from './confirm-replicas.ts'
 import { refusalToWrite, writeFixes } from './write-fixes.ts'
 

@@ -1,6 +1,6 @@
 /** Asks the user in a terminal whether `--fix` may write a second replica. */
 import { createInterface } from 'node:readline'
-import { printable } from '../../printable.ts'
+import { printable } from '../../process/printable.ts'
 
 export interface Streams {
   readonly stdin: NodeJS.ReadableStream & { readonly isTTY?: boolean }

@@ -1,8 +1,8 @@
 /** Finds out whether git could restore a file after it has been overwritten. */
 import { toPlatformPath, workTreeOf } from '../../../engine/check/load/files/read-gate.ts'
 import { relative } from '../../../engine/check/model/files/paths.ts'
+import { UsageError } from '../../arguments/command.ts'
 import { gitWithoutDrivers, recordsOf } from '../../base/git.ts'
-import { UsageError } from '../../command.ts'
 import { diskFiles } from '../../disk/files.ts'
 
 const UNKNOWN = 'may have uncommitted changes, which git could not rule out'

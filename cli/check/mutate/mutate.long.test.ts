@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { checkYaml } from '../../../engine/check/checks/fixtures.ts'
 import { runCommand } from '../../../tests/helpers/run-command.ts'
-import { check } from '../../check.ts'
+import { check } from '../../subcommands/check.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'kubefold-mutate-'))
 afterAll(() => rmSync(root, { recursive: true }))

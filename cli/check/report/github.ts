@@ -12,7 +12,7 @@ import { leftOutLines, problemText, versionText } from '../../../engine/check/re
 import { assumptionText, messageOf, shortList } from '../../../engine/check/report/wording/wording.ts'
 import { ruleIdOf } from '../../../engine/check/rules/output-names.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { printable, withoutWorkflowCommand } from '../../printable.ts'
+import { printable, withoutWorkflowCommand } from '../../process/printable.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
 
 const COMMANDS = { error: 'error', inconclusive: 'warning', warning: 'warning', note: 'notice' } as const

@@ -39,7 +39,7 @@ import {
 } from '../../../engine/check/report/wording/wording.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { distinctBy } from '../../../engine/std/lists.ts'
-import { printable, printableLines } from '../../printable.ts'
+import { printable, printableLines } from '../../process/printable.ts'
 
 export interface TestCase {
   readonly name: string

@@ -1,5 +1,5 @@
 /** The elements of GitHub Flavored Markdown, with users' text escaped. */
-import { printable, printableLines } from '../../printable.ts'
+import { printable, printableLines } from '../../process/printable.ts'
 
 const ZERO_WIDTH_SPACE = '&#8203;'
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' }

@@ -8,7 +8,7 @@ import type { CheckResult, Verdict } from '../../../engine/check/model/results/c
 import type { ApplicationResult, Report } from '../../../engine/check/model/results/report.ts'
 import { reportJson } from '../../../engine/check/report/results/json.ts'
 import { ruleNamed } from '../../../engine/check/rules/registry.ts'
-import { parseFlags } from '../../command.ts'
+import { parseFlags } from '../../arguments/command.ts'
 import { diskFiles } from '../../disk/files.ts'
 import { CHECK_FLAGS } from '../flags.ts'
 import { nextStepOf } from '../next-step.ts'

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Place } from '../../../engine/check/model/findings/finding.ts'
-import { jsonText } from '../../printable.ts'
+import { jsonText } from '../../process/printable.ts'
 import { portablePath } from './paths.ts'
 
 /** Braces would be placeholders (section 3.11.5), and `[text](target)` an embedded link (3.11.6). */

@@ -19,7 +19,7 @@ import { leftOutLines, problemText, versionText } from '../../../engine/check/re
 import { assumptionText, messageOf } from '../../../engine/check/report/wording/wording.ts'
 import { ruleIdOf } from '../../../engine/check/rules/output-names.ts'
 import { ruleNamed } from '../../../engine/check/rules/registry.ts'
-import { printable } from '../../printable.ts'
+import { printable } from '../../process/printable.ts'
 import { hosted, hostedPlace, portablePath } from './paths.ts'
 import { fingerprintsOf, location, message, sarifLog } from './sarif-syntax.ts'
 

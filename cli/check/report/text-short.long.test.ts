@@ -8,7 +8,7 @@ import { checkFiles } from '../../../tests/helpers/check-files.ts'
 import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { runCommand } from '../../../tests/helpers/run-command.ts'
 import { savedText } from '../../../tests/manual/steps.ts'
-import { check } from '../../check.ts'
+import { check } from '../../subcommands/check.ts'
 import { reportText } from './text.ts'
 
 const RELEASE = savedText(readFileSync('README.md', 'utf8'), 'release.yaml')

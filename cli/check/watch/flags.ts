@@ -1,5 +1,5 @@
 /** The flags and inputs that cannot go with `--watch`. */
-import { type ParsedArgs, UsageError } from '../../command.ts'
+import { type ParsedArgs, UsageError } from '../../arguments/command.ts'
 import { jobsOf } from '../../parallel/flags.ts'
 
 const RUNS_ONCE = 'a shard runs once. Remove one of the two'

@@ -1,8 +1,8 @@
 /** Observes what a run with `--base REF` learns from git instead of from the disk: the refs, and which files differ. */
 import { dirname, resolve } from 'node:path'
 import { toPlatformPath, workTreeOf } from '../../../engine/check/load/files/read-gate.ts'
+import type { ParsedArgs } from '../../arguments/command.ts'
 import { gitAnswer } from '../../base/git.ts'
-import type { ParsedArgs } from '../../command.ts'
 import { diskFiles } from '../../disk/files.ts'
 import type { Inputs } from './inputs.ts'
 

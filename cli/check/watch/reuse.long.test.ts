@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { memoryFiles } from '../../../engine/check/model/files/file-tree.ts'
 import { allFindings } from '../../../engine/check/report/results/findings.ts'
 import { gitopsRepository, IMAGE_EDIT } from '../../../tests/bench/gitops-repository.ts'
-import { check, watchedCommand } from '../../check.ts'
-import { parseFlags } from '../../command.ts'
+import { parseFlags } from '../../arguments/command.ts'
+import { check, watchedCommand } from '../../subcommands/check.ts'
 import type { WatchedCommand } from './session.ts'
 
 const FILES = gitopsRepository({ applications: 8, environments: 2, unusedHelpers: 2 })

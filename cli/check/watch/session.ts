@@ -5,9 +5,9 @@
  * after every save, so it is better to run `kubefold fetch` once beforehand.
  */
 import type { Report } from '../../../engine/check/model/results/report.ts'
-import { type ParsedArgs, UsageError } from '../../command.ts'
-import { errorText } from '../../printable.ts'
-import { exitWhenOutputCloses } from '../../standard-streams.ts'
+import { type ParsedArgs, UsageError } from '../../arguments/command.ts'
+import { errorText } from '../../process/printable.ts'
+import { exitWhenOutputCloses } from '../../process/standard-streams.ts'
 import type { FileSystem } from '../access.ts'
 import { formatReports, type ReportContext, type ReportFile, writeReports } from '../report/files.ts'
 import { reportText } from '../report/text.ts'

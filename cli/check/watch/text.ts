@@ -14,7 +14,7 @@ import { baseText } from '../../../engine/check/report/wording/plan-wording.ts'
 import { quotedFindingsOf } from '../../../engine/check/report/wording/source-lines.ts'
 import { verdictText } from '../../../engine/check/report/wording/wording.ts'
 import { groupBy } from '../../../engine/std/group-by.ts'
-import { printable } from '../../printable.ts'
+import { printable } from '../../process/printable.ts'
 import { styleOf, type TextOptions } from '../report/text.ts'
 import type { Difference, Occurrence } from './difference.ts'
 

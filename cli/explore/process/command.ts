@@ -5,14 +5,14 @@
  * On Ctrl-C or SIGTERM, the command still prints what it has found, writes the report, and exits with 130 or 143.
  */
 import { shellWord } from '../../../engine/std/shell-word.ts'
+import { EXIT, type ParsedArgs, UsageError } from '../../arguments/command.ts'
 import { filesWithDigestRecording } from '../../check/shards.ts'
-import { EXIT, type ParsedArgs, UsageError } from '../../command.ts'
 import { diskFiles } from '../../disk/files.ts'
 import { writeOutputs } from '../../disk/write-output.ts'
 import { damaged, type FoundShard, shardLine } from '../../merge/shard-file.ts'
 import { jobsOf, shardOf, timeOf } from '../../parallel/flags.ts'
-import { jsonText } from '../../printable.ts'
-import { startTimedProgress } from '../../progress.ts'
+import { jsonText } from '../../process/printable.ts'
+import { startTimedProgress } from '../../process/progress.ts'
 import { replayText, requireSupportedFlags, searchArguments } from '../flags.ts'
 import { jobManifest } from '../job.ts'
 import { inputsOf } from './inputs.ts'

@@ -3,8 +3,8 @@
 import { dottedFieldPath } from '../../../engine/check/findings/config/invalid-field.ts'
 import type { Finding } from '../../../engine/check/model/findings/finding.ts'
 import { type FieldProblem, inOrderOfLines } from '../../../engine/check/schema/problems.ts'
+import { UsageError } from '../../arguments/command.ts'
 import { findingsText } from '../../check/report/text.ts'
-import { UsageError } from '../../command.ts'
 import type { Exploration } from './spec.ts'
 
 type Source = Pick<Exploration, 'file' | 'placeOf'>

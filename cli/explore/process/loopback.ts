@@ -9,7 +9,7 @@
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { constants, networkInterfaces } from 'node:os'
-import { UsageError } from '../../command.ts'
+import { UsageError } from '../../arguments/command.ts'
 import { startSupervisor } from './supervisor.ts'
 
 export function hasOnlyLoopback(): boolean {

@@ -2,7 +2,7 @@
 import * as z from 'zod'
 import type { FaultPoint } from '../../../engine/library/process-types.ts'
 import { CLIENT_FAULT_KINDS, CLIENT_FAULTS } from '../../../engine/search/faults/client-faults.ts'
-import { UsageError } from '../../command.ts'
+import { UsageError } from '../../arguments/command.ts'
 import { START } from './run-state.ts'
 import type { Exploration } from './spec.ts'
 

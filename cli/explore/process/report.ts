@@ -7,7 +7,7 @@ import type { PointResult, ProcessFailure, ProcessReport } from '../../../engine
 import { groupBy } from '../../../engine/std/group-by.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { junitXml, type TestCase } from '../../check/report/junit.ts'
-import { printableLines, withoutWorkflowCommand } from '../../printable.ts'
+import { printableLines, withoutWorkflowCommand } from '../../process/printable.ts'
 import { effectDigest, groupOf, worstFirst } from './causes.ts'
 import { isUndecided } from './fault-free.ts'
 import { pointText } from './points.ts'

@@ -12,7 +12,7 @@ import type { FaultPoint, PointResult, ProcessFailure, ProcessReport } from '../
 import { CLIENT_FAULT_KINDS } from '../../../engine/search/faults/client-faults.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import type { Millis } from '../../../engine/std/time.ts'
-import { MAX_TIMER_DELAY } from '../../timer-limit.ts'
+import { MAX_TIMER_DELAY } from '../../process/timer-limit.ts'
 import { causeOf } from './causes.ts'
 import type { ExpectationCoverage } from './expectation-coverage.ts'
 import { failureOf, symptomOf } from './failure.ts'

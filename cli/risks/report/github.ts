@@ -6,7 +6,7 @@ import type { RiskVerdict } from '../../../engine/check/report/risks/verdict.ts'
 import { unique } from '../../../engine/std/lists.ts'
 import { annotationAt } from '../../check/report/github.ts'
 import { hostedPlace } from '../../check/report/paths.ts'
-import { printable } from '../../printable.ts'
+import { printable } from '../../process/printable.ts'
 import { levelOf, resultText } from './sarif.ts'
 
 export function riskAnnotations({ reports, unusedExceptions }: RiskRun, verdict: RiskVerdict): readonly string[] {

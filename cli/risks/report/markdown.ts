@@ -34,7 +34,7 @@ import {
 } from '../../../engine/check/report/risks/wording.ts'
 import { counted } from '../../../engine/std/plural.ts'
 import { details, fenced, inline, section, table } from '../../check/report/markdown-syntax.ts'
-import { printableLines } from '../../printable.ts'
+import { printableLines } from '../../process/printable.ts'
 
 // These keep the report within the size of a comment.
 const MAX_ROWS = 100

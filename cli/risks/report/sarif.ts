@@ -16,7 +16,7 @@ import { adviceOf, instanceSentence, questionText, worstText } from '../../../en
 import { unique } from '../../../engine/std/lists.ts'
 import { portablePath } from '../../check/report/paths.ts'
 import { fingerprintsOf, location, message, sarifLog } from '../../check/report/sarif-syntax.ts'
-import { printable } from '../../printable.ts'
+import { printable } from '../../process/printable.ts'
 
 const ruleIdOf = (type: string): string => `risk/${type}`
 

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net'
 import type { HttpRequest } from '../../../engine/apiserver/http/message.ts'
 import type { User } from '../../../engine/apiserver/request.ts'
-import type { LiveWorld } from '../../live-world.ts'
+import type { LiveWorld } from '../../simulation/live-world.ts'
 import type { DispatchResult } from '../handler.ts'
 import type { Webhooks } from '../webhooks.ts'
 import { disconnect, noteConnection, noteUser, predatesDisconnect } from './connections.ts'

@@ -10,7 +10,7 @@ import { compactedTo, objectChangesSince, type Store, storeAt } from '../../../e
 import { fail, valueText } from '../../../engine/library/arguments.ts'
 import type { ClientFault, ClientFaults, InjectedFault } from '../../../engine/library/client-fault-types.ts'
 import type { ClientFaultKind } from '../../../engine/search/faults/client-faults.ts'
-import type { LiveWorld } from '../../live-world.ts'
+import type { LiveWorld } from '../../simulation/live-world.ts'
 import type { ServerClients } from './clients.ts'
 import { type ResolvedFault, readFault, selects } from './read-fault.ts'
 import type { WriteDecision, WriteFailure } from './types.ts'

@@ -1,7 +1,7 @@
 /** What a server knows about its real clients: their connections and watches, and the faults that are in effect. */
 import type { Socket } from 'node:net'
 import type { Store } from '../../../engine/etcd/store.ts'
-import type { LiveWorld } from '../../live-world.ts'
+import type { LiveWorld } from '../../simulation/live-world.ts'
 import type { ClientRequest, ReleaseOptions, RequestEvent, WriteDecision } from './types.ts'
 
 export interface Interceptor {

@@ -21,8 +21,8 @@ import { isClientFaultKind } from '../../../engine/search/faults/client-faults.t
 import { faultsOnTargets } from '../../../engine/search/faults/find-target.ts'
 import { parseDuration } from '../../../engine/std/duration.ts'
 import { END_OF_TIME, type Millis } from '../../../engine/std/time.ts'
-import type { LiveWorld } from '../../live-world.ts'
-import { unknownName } from '../../suggest.ts'
+import { unknownName } from '../../arguments/suggest.ts'
+import type { LiveWorld } from '../../simulation/live-world.ts'
 import { restoreConflict, restored } from './restore.ts'
 import { answerWhy } from './why.ts'
 

@@ -1,6 +1,6 @@
 /** A component that the command renders, and that the script of the page (`cli/report-script.ts`) makes interactive. */
 import { type ComponentChildren, type FunctionComponent, h } from 'preact'
-import { printable } from '../../../printable.ts'
+import { printable } from '../../../process/printable.ts'
 
 /** The props are the only raw HTML of the page. Without a `<`, no text can end their element or begin a comment in it. */
 export function island<Props extends object>(

@@ -25,7 +25,7 @@ import { type ReadableReport, scopeText, verdictText } from '../../../../engine/
 import manifest from '../../../../package.json' with { type: 'json' }
 import { reportScript } from '../../../../scripts/build/report-script.js'
 import { reportStyles } from '../../../../scripts/build/report-styles.js'
-import { printable } from '../../../printable.ts'
+import { printable } from '../../../process/printable.ts'
 import type { ReportContext } from '../files.ts'
 import { applicationsSection, OUTCOME_TONES } from './applications.ts'
 import { acceptedSection, assumptionsSection, skippedSection } from './caveats.ts'

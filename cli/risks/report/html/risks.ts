@@ -23,7 +23,7 @@ import {
 } from '../../../../engine/check/report/risks/wording.ts'
 import { counted } from '../../../../engine/std/plural.ts'
 import { badge, folded, list, placeOf } from '../../../check/report/html/elements.ts'
-import { printableLines } from '../../../printable.ts'
+import { printableLines } from '../../../process/printable.ts'
 import { playButton, type RecordedExperiment } from './experiments.ts'
 
 const HARMS: Readonly<Record<HarmType, readonly [Tone, string]>> = {

@@ -12,7 +12,7 @@ import { reportScript } from '../../../../scripts/build/report-script.js'
 import { reportStyles, risksStyles } from '../../../../scripts/build/report-styles.js'
 import { htmlDocument } from '../../../check/report/html/document.ts'
 import { list, panel } from '../../../check/report/html/elements.ts'
-import { printable } from '../../../printable.ts'
+import { printable } from '../../../process/printable.ts'
 import { risksHtml, toneOf } from './page.ts'
 
 function applicationPanel(report: RiskReport): ComponentChildren {

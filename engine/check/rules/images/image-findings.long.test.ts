@@ -1,7 +1,8 @@
 /** What a check does with the answers of `--fetch-images`. */
 import { expect, test } from 'vitest'
-import { check, optionsOf } from '../../../../cli/check.ts'
-import { parseFlags } from '../../../../cli/command.ts'
+import { parseFlags } from '../../../../cli/arguments/command.ts'
+import { optionsOf } from '../../../../cli/check/run-options.ts'
+import { check } from '../../../../cli/subcommands/check.ts'
 import { findingsText } from '../../../../tests/helpers/check-files.ts'
 import { nearestTag } from '../../../images/registry/nearest-tag.ts'
 import { memoryFiles } from '../../model/files/file-tree.ts'

@@ -1,0 +1,173 @@
+/** `kubefold why`, which is also `kubectl why`: explains what is failing in a real cluster, or in a dump of one. */
+
+import type { ReadFailure } from '../../engine/check/model/applications/cluster-snapshot.ts'
+import { observedWorld } from '../../engine/cluster/observed/world.ts'
+import { helpWidthOf } from '../../engine/cluster/terminal/help-state.ts'
+import { questionErrorText } from '../../engine/diagnosis/questions/error-texts.ts'
+import {
+  investigateObserved,
+  type ObservedFindings,
+  surveyedLists,
+  verdictOf,
+} from '../../engine/diagnosis/questions/observed.ts'
+import { observedText } from '../../engine/diagnosis/questions/observed-report.ts'
+import {
+  isQuestionError,
+  parseQuestion,
+  type Question,
+  type QuestionError,
+} from '../../engine/diagnosis/questions/question.ts'
+import { type Lookup, lookupKey } from '../../engine/etcd/coverage.ts'
+import '../../engine/parts/index.ts'
+import { distinctBy } from '../../engine/std/lists.ts'
+import { EXIT, type ParsedArgs, type Subcommand, UsageError } from '../arguments/command.ts'
+import { findKubectl } from '../cluster/find-kubectl.ts'
+import { CONNECTION_FLAG_NAMES, CONNECTION_FLAGS, clusterChoiceOf } from '../cluster/flags.ts'
+import type { ClusterClient } from '../cluster/kubectl.ts'
+import { type Observed, observe } from '../cluster/observe.ts'
+import { withContext } from '../cluster/open-context.ts'
+import { readDump } from '../cluster/read-dump.ts'
+import { clusterReader } from '../cluster/reader.ts'
+import { isNamespaceName } from '../cluster/resources.ts'
+import { BUG } from '../help/shared.ts'
+import { errorText, jsonText } from '../process/printable.ts'
+import { findingsJson } from '../why/json.ts'
+
+type Outcome = Observed<ObservedFindings | QuestionError>
+
+const FORMATS = ['text', 'json']
+
+const EXIT_CODES = { problem: EXIT.failed, unknown: EXIT.inconclusive, 'no-problem': EXIT.ok } as const
+
+const FAILURE_TEXTS: Readonly<Record<ReadFailure, string>> = {
+  denied: 'no permission',
+  failed: 'the request failed',
+  'too-large': 'too large',
+}
+
+/** Most chains pass through these, or use them if they are there. */
+const supportingLists = (namespace: string | undefined): readonly Lookup[] => [
+  { resource: 'endpointslices.discovery.k8s.io', namespace },
+  { resource: 'replicationcontrollers', namespace },
+  { resource: 'nodes' },
+  { resource: 'namespaces', name: namespace },
+]
+
+async function askCluster(client: ClusterClient, question: Question, args: ParsedArgs): Promise<Outcome> {
+  const namespace = args.isSet('all-namespaces') ? undefined : (args.text('namespace') ?? client.namespace)
+  const first = [...surveyedLists(namespace), ...supportingLists(namespace)]
+  const outcome = await observe(clusterReader(client), {
+    first,
+    ask: (world) => investigateObserved(world, question, namespace),
+    unreadIn: (answer) => (isQuestionError(answer) ? [] : answer.unread),
+    namespace,
+    readsLogs: args.isSet('logs'),
+  })
+  const { answer, failureOf } = outcome
+  if (isQuestionError(answer)) return outcome
+  // An answer can do without some lists, which many users may not read. But a cluster that fails to send one is not known to be healthy.
+  const failed = first.filter((lookup) => failureOf(lookup) === 'failed')
+  return { ...outcome, answer: { ...answer, unread: distinctBy([...answer.unread, ...failed], lookupKey) } }
+}
+
+async function ask(question: Question, args: ParsedArgs): Promise<Outcome> {
+  const dump = args.text('dump')
+  if (dump !== undefined) {
+    const world = observedWorld(await readDump(dump, args.isSet('logs')))
+    return { world, answer: investigateObserved(world, question, args.text('namespace')), failureOf: () => undefined }
+  }
+  const program = findKubectl([], process.env, 'read a dump with --dump')
+  return withContext(program, { choice: clusterChoiceOf(args), read: (client) => askCluster(client, question, args) })
+}
+
+function requireValidFlags({ given, text }: ParsedArgs): void {
+  for (const [one, other] of [
+    ...['context', ...CONNECTION_FLAG_NAMES].map((flag) => ['dump', flag] as const),
+    ['format', 'output'],
+    ['namespace', 'all-namespaces'],
+  ] as const)
+    if (given.includes(one) && given.includes(other))
+      throw new UsageError(`--${one} cannot be combined with --${other}. Remove one of the two`)
+  const namespace = text('namespace')
+  if (namespace !== undefined && !isNamespaceName(namespace))
+    throw new UsageError(`--namespace "${namespace}" is not a valid name. Name a namespace, or use -A for all`)
+  for (const flag of ['format', 'output'].filter((name) => given.includes(name)))
+    if (!FORMATS.includes(text(flag)!)) throw new UsageError(`--${flag} must be text or json, not "${text(flag)}"`)
+}
+
+const usageError = (problem: QuestionError): UsageError =>
+  new UsageError(questionErrorText(problem, 'en').replace(/\.$/, ''))
+
+async function run(args: ParsedArgs): Promise<number> {
+  requireValidFlags(args)
+  const question = parseQuestion(args.positionals)
+  if (isQuestionError(question)) throw usageError(question)
+  const { world, answer, failureOf } = await ask(question, args)
+  if (isQuestionError(answer)) throw usageError(answer)
+  const reasonOf = (lookup: Lookup): string | undefined => {
+    const failure = failureOf(lookup)
+    return failure && FAILURE_TEXTS[failure]
+  }
+  const { columns } = process.stdout
+  const width = helpWidthOf(columns ? { width: columns } : {})
+  if ((args.text('output') ?? args.text('format')) === 'json')
+    console.log(jsonText(findingsJson(world, answer, failureOf)))
+  else console.log(errorText(observedText(world, answer, { language: 'en', width, reasonOf }).trimEnd()))
+  return EXIT_CODES[verdictOf(answer)]
+}
+
+export const why: Subcommand = {
+  name: 'why',
+  usage: '[OBJECT] [flags]',
+  summary: 'Follows each failure in a real cluster to the field that you can change.',
+  details: [
+    'OBJECT is written as for kubectl, such as `deployment/web`, `pod web-0` or `pods`. Without it, the command examines the whole namespace.',
+    'The command reads the cluster with your kubectl, and changes nothing. If kubefold is installed globally, `kubectl why` runs it too.',
+  ],
+  examples: [
+    ['Find what is failing in the current context and namespace.', 'kubefold why'],
+    ['Explain one Deployment, with the logs of its failing containers.', 'kubefold why deployment/web -n shop --logs'],
+    ['Examine a dump, without access to the cluster.', 'kubefold why --dump cluster.json'],
+  ],
+  commonFlags: ['context', 'dump', 'namespace', 'all-namespaces', 'logs'],
+  exitCodes: {
+    0: 'No problem was found, and everything that the answer needs was read.',
+    1: 'Something is failing.',
+    2: 'The command line or the dump is invalid, the object does not exist, or the cluster cannot be reached.',
+    3: BUG,
+    4: 'No problem was found, but something could not be read, or is not in the dump.',
+  },
+  pages: ['diagnose.md'],
+  flags: {
+    context: {
+      value: 'NAME',
+      example: 'prod',
+      help: 'Read the cluster of this kubeconfig context, instead of the current one. In a Pod without a kubeconfig, the default is the cluster of that Pod.',
+    },
+    ...CONNECTION_FLAGS,
+    dump: {
+      value: 'PATH',
+      completion: 'file',
+      example: 'cluster.json',
+      help: 'Read a dump instead of a cluster. It is the output of `kubectl get -o json` or `-o yaml`, or the output or folder of `kubectl cluster-info dump`. Use `-` for standard input.',
+    },
+    namespace: {
+      value: 'NAME',
+      short: 'n',
+      example: 'shop',
+      help: 'Examine this namespace. The default is that of the context, or every namespace of a dump.',
+    },
+    'all-namespaces': { short: 'A', help: 'Examine every namespace, and the nodes.' },
+    logs: { help: 'Also read the end of the log of each container that fails.' },
+    format: { value: 'FORMAT', default: 'text', completion: FORMATS, example: 'json', help: 'Print `text` or `json`.' },
+    output: {
+      value: 'FORMAT',
+      short: 'o',
+      completion: FORMATS,
+      example: 'json',
+      help: 'Choose the format as --format does, with the flag of kubectl.',
+    },
+  },
+  maxPositionals: 2,
+  run,
+}
