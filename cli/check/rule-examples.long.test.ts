@@ -1,6 +1,6 @@
 /**
  * Runs the example of each rule and its fixed twin through the flags of `kubefold check`, on files in memory. The findings of
- * `NAME.example.yaml` are pinned in `NAME.example.txt` and in docs/rules.md. `npm run rules` updates both.
+ * `NAME.example.yaml` are pinned in `NAME.example.txt` and in docs/rules.md. `npm run update:rule-docs` updates both.
  */
 
 import { existsSync, globSync } from 'node:fs'
@@ -98,7 +98,7 @@ test.each([...EXAMPLE_FILES])('%s', async (name, path) => {
     return
   }
   const isOfRule = (finding: Finding): boolean => finding.rule === name
-  // `npm run mutate` repeats this test in one process, where an earlier run's findings would hide the mutant.
+  // `npm run test-the-tests` repeats this test in one process, where an earlier run's findings would hide the mutant.
   findingsByExample.delete(name)
   const reported = await reportedFindings(name, example.failing)
   expect(reported.map(({ severity }) => severity)).toContain(RULES.get(name)!.severity)

@@ -11,7 +11,7 @@ type ExampleOf = (name: string) => StoredExample
 
 const INTRODUCTION = `# Rules
 
-<!-- Generated from engine/check/findings. To update it, run: npm run rules -->
+<!-- Generated from engine/check/findings. To update it, run: npm run update:rule-docs -->
 
 Use this page to look up a finding. A finding is one problem that \`kubefold check\` reports, and its first line ends with the name of its **rule** in
 brackets, such as \`[missing-object]\`. The entry of each rule says what it finds, why that matters and how to fix it, and most entries have an example.

@@ -1,4 +1,4 @@
-/** `npm run mutate`: with folders, tests the tests with planted bugs. Without, tests the checks of the exercises with wrong solutions. */
+/** `npm run test-the-tests`: with folders, tests the tests with planted bugs. Without, tests the checks of the exercises with wrong solutions. */
 import { spawnSync } from 'node:child_process'
 import { globSync, statSync } from 'node:fs'
 import { enableCompileCache } from 'node:module'

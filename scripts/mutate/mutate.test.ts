@@ -1,5 +1,5 @@
 /**
- * Code that `npm run mutate` has instrumented behaves like the source, and with one mutant active, like the replacement that is
+ * Code that `npm run test-the-tests` has instrumented behaves like the source, and with one mutant active, like the replacement that is
  * reported. Its runner treats hooks and snapshots as Vitest does.
  */
 import { join } from 'node:path'

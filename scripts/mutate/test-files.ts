@@ -1,4 +1,4 @@
-/** The test files that `npm run mutate` uses without `--tests`. Lessons and exercises would take too long. */
+/** The test files that `npm run test-the-tests` uses without `--tests`. Lessons and exercises would take too long. */
 import { globSync } from 'node:fs'
 import { join, matchesGlob, sep } from 'node:path'
 import { ISOLATED, OWN_ENGINE, TRANSFORMED } from '../../tests/helpers/suites.ts'

@@ -1,7 +1,7 @@
-/** Reports a wrong command line of `npm run mutate`. */
+/** Reports a wrong command line of `npm run test-the-tests`. */
 
 const USAGE =
-  'usage: npm run mutate -- FOLDER... [--seed TEXT] [--count N] [--budget SECONDS] [--tests GLOB]... [--id N]...'
+  'usage: npm run test-the-tests -- FOLDER... [--seed TEXT] [--count N] [--budget SECONDS] [--tests GLOB]... [--id N]...'
 
 export function fail(message: string): never {
   console.error(`${message}\n${USAGE}`)

@@ -1,4 +1,4 @@
-/** The text that `npm run mutants` prints. */
+/** The text that `npm run measure-checker` prints. */
 import { EXIT } from '../../cli/arguments/command.ts'
 import { uniqueSorted } from '../../engine/std/lists.ts'
 import { type Checked, type CheckedMutant, MODES, type Mode, type Trial } from './mutant-trial.ts'

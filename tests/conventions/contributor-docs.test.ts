@@ -78,3 +78,18 @@ test('every npm script that they name exists', () => {
   expect(scripts.length).toBeGreaterThan(10)
   expect(scripts.filter((name) => !Object.hasOwn(manifest.scripts, name))).toEqual([])
 })
+
+const FORMER_SCRIPTS = [...read('scripts/README.md').matchAll(/^\| `([\w-]+)` \| `npm run ([\w:-]+)` \|$/gm)].map(
+  ([, former, name]) => ({ former, name }),
+)
+
+test('the former name of a script runs the same command', () => {
+  expect(FORMER_SCRIPTS.length).toBeGreaterThanOrEqual(10)
+  for (const { former, name } of FORMER_SCRIPTS) expect(manifest.scripts[former], former).toBe(manifest.scripts[name])
+})
+
+test('every npm script is listed', () => {
+  const pages = read('CONTRIBUTING.md') + read('scripts/README.md')
+  const isListed = (name: string): boolean => pages.includes(`\`npm run ${name}\``) || pages.includes(`\`${name}\``)
+  expect(Object.keys(manifest.scripts).filter((name) => !isListed(name))).toEqual([])
+})

@@ -22,7 +22,7 @@ export async function importCopies<Exports>(base: string, paths: readonly string
     },
     load(url, context, next) {
       if (!url.endsWith(suffix)) return next(url, context)
-      // A copy gets the source of its original, also if another hook supplies that, as in `npm run mutate`.
+      // A copy gets the source of its original, also if another hook supplies that, as in `npm run test-the-tests`.
       const original = url.slice(0, -suffix.length)
       if (!scripts.has(original)) scripts.set(original, stripTypeScriptTypes(String(next(original, context).source)))
       return { format: 'module', source: scripts.get(original)!, shortCircuit: true }

@@ -7,11 +7,14 @@ import { linesOf } from './pilot.ts'
 import { presetTask } from './preset-task.ts'
 import { SINGLE_COMMANDS } from './single-commands.ts'
 
-test.each(WORKLOADS)('$name has the commands that are tried alone; if not, run `npm run write-points`', (workload) => {
-  const lines = SINGLE_COMMANDS.filter((command) => command.workload === workload.name).map(({ line }) => line)
-  expect(lines).not.toEqual([])
-  expect(linesOf(workload)).toEqual(expect.arrayContaining(lines))
-})
+test.each(WORKLOADS)(
+  '$name has the commands that are tried alone; if not, run `npm run update:write-points`',
+  (workload) => {
+    const lines = SINGLE_COMMANDS.filter((command) => command.workload === workload.name).map(({ line }) => line)
+    expect(lines).not.toEqual([])
+    expect(linesOf(workload)).toEqual(expect.arrayContaining(lines))
+  },
+)
 
 test('threads group each run by the world that it starts from, and the first runs prepare one for each workload', () => {
   const task = { ...presetTask('three-nodes'), seed: 1 }

@@ -78,7 +78,7 @@ const textIn = (version: Version, text: string): string =>
 
 /**
  * Replaces each line that has a `# fix:` comment. The examples of lints use only this part of the format.
- * @internal `npm run rules` uses it.
+ * @internal `npm run update:rule-docs` uses it.
  */
 export const applyFixes = (text: string): string => textIn('fix', text)
 

@@ -10,7 +10,7 @@ export interface Example {
 
 const INTRODUCTION = `# Lints
 
-<!-- Generated from engine/check/rules/lints. To update it, run: npm run rules -->
+<!-- Generated from engine/check/rules/lints. To update it, run: npm run update:rule-docs -->
 
 A **lint** reports a configuration that the API server accepts, but that is likely to cause trouble, such as a PodDisruptionBudget that blocks every drain.
 \`kubefold check\` prints its findings as warnings, which fail the run only with \`--fail-on\` or \`--strict\`. A broken reference is an error if
