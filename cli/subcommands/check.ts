@@ -53,6 +53,7 @@ import {
   reportFilesOf,
   requireShardable,
   withDownloads,
+  withFetched,
 } from '../check/run-options.ts'
 import { imageFactsForMerge, imageFactsForShard } from '../check/shard-images.ts'
 import {
