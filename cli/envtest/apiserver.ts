@@ -1,5 +1,5 @@
 /**
- * The stand-in for kube-apiserver: serves a simulated cluster with the port, certificates, keys and settings of its
+ * The substitute for kube-apiserver: serves a simulated cluster with the port, certificates, keys and settings of its
  * flags.
  *
  * A flag in KUBEFOLD_ENVTEST must name a file by its absolute path, and must not have quotes around its value.

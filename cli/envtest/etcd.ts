@@ -1,5 +1,5 @@
 /**
- * The stand-in for etcd. It answers envtest's health check, and keeps the cluster in its data directory while the API
+ * The substitute for etcd. It answers envtest's health check, and keeps the cluster in its data directory while the API
  * server is stopped.
  *
  * Left out: the etcd API.

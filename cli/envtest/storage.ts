@@ -1,5 +1,5 @@
 /**
- * Passes the cluster to the stand-in for etcd when the API server stops, and takes it back at the next start.
+ * Passes the cluster to the substitute for etcd when the API server stops, and takes it back at the next start.
  *
  * Left out: the writes of an API server that is killed; several API servers that share an etcd at the same time.
  */
@@ -38,7 +38,7 @@ function resume(saved: string): World {
   return run(world, Math.max(world.now, Date.now() - EPOCH))
 }
 
-/** Undefined unless `--etcd-servers` names a running stand-in. */
+/** Undefined unless `--etcd-servers` names a running substitute. */
 export async function openStorage(etcdServers: string): Promise<Storage | undefined> {
   const port = localPortOf(etcdServers)
   if (port === undefined) return undefined

@@ -18,7 +18,7 @@ import { minifyChunk } from './minify.js'
 const IMPORT = /^import (?:(?:(\w+)(?:, )?)?(?:\{([^}]*)\}|\* as ([\w$]+))? from )?"([^"]+)";$/gm
 const EXPORT = /(?<=^|\n)export \{([^}]*)\};\n$/
 const DYNAMIC_IMPORT = /\bimport\("([^"]+)"\)/g
-/** The stand-ins of deferred-imports.js load a chunk without a promise. esbuild does not know of this import. */
+/** The stubs of deferred-imports.js load a chunk without a promise. esbuild does not know of this import. */
 const DEFERRED_IMPORT = /\$now\("([^"]+)"\)/g
 
 /**

@@ -1,6 +1,6 @@
 // An esbuild plugin that makes the bundle evaluate a few expensive modules when one of their exports is first used.
 // It serves synchronous code, which cannot wait for `import()`. Each becomes an entry point, so that esbuild puts it into chunks
-// of its own. Its importers get a stand-in, whose `$now(FILE)` chunks.js turns into a synchronous call.
+// of its own. Its importers get a stub, whose `$now(FILE)` chunks.js turns into a synchronous call.
 // The parts of the engine (engine/std/part.ts) are evaluated on first use too.
 import { readdirSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
@@ -78,21 +78,21 @@ export async function exportsOf(module) {
 }
 
 /**
- * A stand-in with a getter for each export.
+ * A stub with a getter for each export.
  * @param {string} module
  * @param {string} load An expression that evaluates the module.
  */
-const moduleStandIn = async (module, load) => `
+const moduleStub = async (module, load) => `
   let loaded
   for (const name of ${JSON.stringify(await exportsOf(module))})
     Object.defineProperty(exports, name, { enumerable: true, get: () => (loaded ??= ${load})[name] })`
 
 /**
- * A stand-in for a file in engine/parts. When the file is evaluated, its own registration replaces this one.
+ * A stub for a file in engine/parts. When the file is evaluated, its own registration replaces this one.
  * @param {string} file
  * @param {string} load An expression that evaluates the file.
  */
-const partStandIn = (file, load) => `
+const partStub = (file, load) => `
   import { lazyPart, registerLazyPart } from './engine/std/part.ts'
   const name = ${JSON.stringify(basename(file, '.ts'))}
   registerLazyPart(name, () => {
@@ -131,7 +131,7 @@ export const deferredImports = {
 
     build.onLoad({ filter: /./, namespace: NAMESPACE }, async ({ pluginData: module }) => {
       const load = `$now("${isBuiltin(module) ? module : `${entryName(module)}.js`}")`
-      const contents = parts.includes(module) ? partStandIn(module, load) : await moduleStandIn(module, load)
+      const contents = parts.includes(module) ? partStub(module, load) : await moduleStub(module, load)
       return { contents, resolveDir: fromRoot() }
     })
   },

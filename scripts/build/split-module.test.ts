@@ -15,8 +15,8 @@ export const greetIfNamed = (path) => path && greet(path)
 const urlOf = (code) => `data:text/javascript,${encodeURIComponent(code)}`
 
 async function evaluate(common) {
-  const standIn = 'export const $loaded = []; const $standIn = (index) => (...args) => $loaded[index](...args);'
-  const url = urlOf(standIn + splitModule(CODE, '', common).front)
+  const stub = 'export const $loaded = []; const $stub = (index) => (...args) => $loaded[index](...args);'
+  const url = urlOf(stub + splitModule(CODE, '', common).front)
   const front = await import(url)
   const loadBack = async () => front.$loaded.push(...(await import(urlOf(splitModule(CODE, url, common).back))).default)
   return { ...front, loadBack }

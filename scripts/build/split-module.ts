@@ -2,7 +2,7 @@
  * Splits a module in two, so that its functions can be downloaded later than the tables that name them.
  *
  * The front has the same exports as the module. It keeps the exported values, such as a controller with its watches, and
- * what is needed to evaluate them. Any other function that it names is a stand-in. The back has the remaining declarations.
+ * what is needed to evaluate them. Any other function that it names is a stub. The back has the remaining declarations.
  * No value exists twice.
  */
 import { type ESTree, parseAst } from 'vite'
@@ -16,7 +16,7 @@ interface Declaration {
 }
 
 interface Halves {
-  /** It calls `$standIn(index)`, which the caller must declare. */
+  /** It calls `$stub(index)`, which the caller must declare. */
   readonly front: string
   /** Its default export lists the functions by those indexes. */
   readonly back: string
@@ -79,10 +79,10 @@ export function splitModule(code: string, frontId: string, common: readonly stri
   const kept = all.filter((declaration) => keptSet.has(declaration))
   const moved = all.filter((declaration) => !keptSet.has(declaration))
   const used = new Set(kept.flatMap(({ node }) => namesIn(node)))
-  const standIns = moved.flatMap(({ names, isExported }) => names.filter((name) => isExported || used.has(name)))
+  const stubs = moved.flatMap(({ names, isExported }) => names.filter((name) => isExported || used.has(name)))
   const front = [
     ...imports.filter(({ specifiers }) => specifiers.some(({ local }) => used.has(local.name))).map(textOf),
-    ...standIns.map((name, index) => `export const ${name} = /* @__PURE__ */ $standIn(${index})`),
+    ...stubs.map((name, index) => `export const ${name} = /* @__PURE__ */ $stub(${index})`),
     ...kept.map(exported),
   ]
   const back = [
@@ -90,7 +90,7 @@ export function splitModule(code: string, frontId: string, common: readonly stri
     `import { ${kept.flatMap(({ names }) => names).join(', ')} } from ${JSON.stringify(frontId)}`,
     `export * from ${JSON.stringify(frontId)}`,
     ...moved.map(exported),
-    `export default [${standIns.join(', ')}]`,
+    `export default [${stubs.join(', ')}]`,
   ]
   return { front: front.join('\n'), back: back.join('\n') }
 }

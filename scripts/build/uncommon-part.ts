@@ -1,6 +1,6 @@
 /**
  * A plugin for the site's worker that makes a part (engine/std/part.ts) of the files that lazy/uncommon.ts lists. Each
- * is split (split-module.ts). Its importers get the front, whose stand-ins throw `MissingPart` until the part with the backs is loaded.
+ * is split (split-module.ts). Its importers get the front, whose stubs throw `MissingPart` until the part with the backs is loaded.
  */
 import { readFileSync } from 'node:fs'
 import { resolve, sep } from 'node:path'
@@ -12,11 +12,11 @@ const idOf = (path: string): string => resolve(path).split(sep).join('/')
 
 const LIST = idOf('lessons/site/session/worker/lazy/uncommon.ts')
 const PARTS = JSON.stringify(idOf('engine/std/part.ts'))
-const STAND_INS = '\0stand-ins'
+const STUBS = '\0stubs'
 const BACK = '?back'
 
 /**
- * The parts and jobs that are not in the first download. They load this part first, so their code never meets a stand-in
+ * The parts and jobs that are not in the first download. They load this part first, so their code never meets a stub
  * that throws: some of it runs when it is evaluated, catches every error, or is never retried. The queries of the map and
  * the pictures do none of these, and a lesson may open with them.
  */
@@ -26,10 +26,10 @@ const LATER_ENTRY_POINT =
 const LISTED_FILE = /^import '(.+)'(?: \/\/ except (.+))?$/gm
 const IMPORT = /^(import .* from )"(\..+)"/gm
 
-const STAND_INS_CODE = `
+const STUBS_CODE = `
 import { lazyFunction, lazyPart } from ${PARTS}
 const part = lazyPart('uncommon')
-export const standInsOf = (file) => (index) => lazyFunction(() => part()[file], index)`
+export const stubsOf = (file) => (index) => lazyFunction(() => part()[file], index)`
 
 const fileOf = (specifier: string, importer: string): string => idOf(importedPath(specifier, importer))
 
@@ -44,14 +44,14 @@ async function halfOf(id: string, files: readonly string[], common: readonly str
   const file = id.replace(BACK, '')
   const { code } = await transformWithOxc(readFileSync(file, 'utf8'), file)
   const { front, back } = splitModule(code, file, common)
-  // The backs are evaluated before the part is registered, so they call each other without stand-ins.
+  // The backs are evaluated before the part is registered, so they call each other without stubs.
   if (id !== file)
     return back.replace(IMPORT, (statement, clause, specifier) =>
       files.includes(fileOf(specifier, file)) ? `${clause}"${specifier}${BACK}"` : statement,
     )
   return [
-    `import { standInsOf } from ${JSON.stringify(STAND_INS)}`,
-    `const $standIn = /* @__PURE__ */ standInsOf(${files.indexOf(file)})`,
+    `import { stubsOf } from ${JSON.stringify(STUBS)}`,
+    `const $stub = /* @__PURE__ */ stubsOf(${files.indexOf(file)})`,
     front,
   ].join('\n')
 }
@@ -62,9 +62,9 @@ export function uncommonPart(): Plugin {
   return {
     name: 'kubefold-uncommon-part',
     enforce: 'pre',
-    resolveId: { filter: { id: /stand-ins$/ }, handler: (id) => (id === STAND_INS ? id : undefined) },
+    resolveId: { filter: { id: /stubs$/ }, handler: (id) => (id === STUBS ? id : undefined) },
     load(id) {
-      if (id === STAND_INS) return STAND_INS_CODE
+      if (id === STUBS) return STUBS_CODE
       if (id === LIST) return registrationOf(files)
       const line = lines[files.indexOf(id.replace(BACK, ''))]
       return line && halfOf(id, files, line[2]?.split(', ') ?? [])
