@@ -56,14 +56,14 @@ const shopFilesIn = (files: Files): Files =>
     Object.entries(only(files, /^lessons\/shop\//)).map(([path, text]) => [path.slice('lessons/'.length), text]),
   )
 
-interface LessonStage {
+interface WorkspaceSettings {
   readonly exercise?: string
   readonly shop?: boolean
 }
 
 /** A lesson has the nodes and add-ons of its exercise, and only the objects and files of its own scene and of the shop. */
 function lessonSource(folder: string, files: Files, exercises: Sources, shop: Files): Files {
-  const { stage } = frontMatterOf(files['en.mdx']!) as { readonly stage?: LessonStage }
+  const { stage } = frontMatterOf(files['en.mdx']!) as { readonly stage?: WorkspaceSettings }
   const exercise = exercises.get(`exercise:${stage?.exercise}`)
   if (!exercise) throw new Error(`${folder}/en.mdx: stage.exercise: there is no exercise "${stage?.exercise}"`)
   const inherited = definitionOf(folder, exercise)

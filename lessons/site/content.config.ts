@@ -20,7 +20,8 @@ function pageId(entry: string): string {
 }
 
 /** The cluster shown next to the text: a preset, or that of an exercise. */
-const stage = z.object({
+/** The settings of the workspace. Their key in the front matter is `stage`. */
+const workspace = z.object({
   /** session/page-kind.ts describes the kinds. */
   kind: z.enum(['lesson', 'scenario', 'project', 'playground']).default('lesson'),
   preset: z.string().optional(),
@@ -29,7 +30,7 @@ const stage = z.object({
   tabs: z.array(z.string()).max(2).optional(),
   /** The lesson has the Pictures tab, which opens with this picture. */
   picture: z.enum(PICTURE_NAMES).optional(),
-  /** The stage opens with the etcd members. */
+  /** The workspace opens with the etcd members. */
   etcd: z.boolean().optional(),
   /** The view that the map opens with. The default is `applications`. */
   map: z.enum(['applications', 'nodes']).optional(),
@@ -48,7 +49,7 @@ const stage = z.object({
 })
 
 const frontMatter = z.object({
-  stage: stage.optional(),
+  stage: workspace.optional(),
   /** The ids of the lessons that this one builds on. Only the English page has them, and build/course.ts reads them. */
   needs: z.array(z.string()).optional(),
   minutes: z.number().optional(),

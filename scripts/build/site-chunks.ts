@@ -60,7 +60,7 @@ export const WORKER_CHUNKS: readonly ChunkGroup[] = [
 
 export const PAGE_CHUNKS: readonly ChunkGroup[] = [
   group('stage', 3, [
-    'lessons/site/workspace/Stage.tsx',
+    'lessons/site/workspace/Workspace.tsx',
     'lessons/site/features/exercise/LessonExercise.tsx',
     'lessons/shared/drawing/drawing.ts',
     'lessons/site/ui/keyboard/line-editor.ts',

@@ -19,7 +19,7 @@ const scrollTo = (target: Locator): Promise<number> =>
     return element.getBoundingClientRect().top
   })
 
-const waitForStage = (page: Page, state: 'visible' | 'hidden') => page.locator('.stage').waitFor({ state })
+const waitForWorkspace = (page: Page, state: 'visible' | 'hidden') => page.locator('.stage').waitFor({ state })
 
 test('the first lesson runs its figure without any input, and prepares its terminal out of sight', async () => {
   const { page, complaints } = await site.open('/before-the-cluster/what-is-kubernetes/', LAPTOP)
@@ -34,12 +34,12 @@ test('the workspace opens at a command and closes at a figure, and keeps its ses
   const { page, complaints } = await site.open('/workloads/rollouts/', LAPTOP)
   const command = page.locator('.ec-line.command').first()
   const before = await scrollTo(command)
-  await waitForStage(page, 'visible')
+  await waitForWorkspace(page, 'visible')
   expect(Math.abs((await command.boundingBox())!.y - before)).toBeLessThan(2)
   await waitForOutput(page, /\$/)
   await runCommand(page, 'echo kept')
   await scrollTo(page.locator('[data-figure]').first())
-  await waitForStage(page, 'hidden')
+  await waitForWorkspace(page, 'hidden')
 
   await page.reload()
   await page.locator('.live[data-state=live]').first().waitFor()
@@ -63,7 +63,7 @@ test("the reader's choice outlasts scrolling and a reload, and a command's butto
   await toggle.click()
   expect(await isOpenAt(command)).toBe(false)
   await command.getByRole('button').click()
-  await waitForStage(page, 'visible')
+  await waitForWorkspace(page, 'visible')
   await page.locator('.live-output', { hasText: 'created' }).waitFor()
 })
 
@@ -76,7 +76,7 @@ test('a lesson with a stored session resumes it at once', async () => {
 
   const newTab = await context.newPage()
   await newTab.goto(page.url())
-  await waitForStage(newTab, 'visible')
+  await waitForWorkspace(newTab, 'visible')
   await waitForOutput(newTab, /^kept/m)
 })
 

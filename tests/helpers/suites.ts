@@ -39,7 +39,7 @@ export const TRANSFORMED = [
   'lessons/site/features/progress/moved-tasks.long.test.ts',
   'lessons/site/features/project/stored-files.long.test.ts',
   'lessons/site/features/submission/collect.long.test.ts',
-  'lessons/site/session/stage.long.test.ts',
+  'lessons/site/session/workspace-session.long.test.ts',
   'lessons/site/workspace/control-names.test.ts',
   'tests/compatibility/browser-storage.long.test.ts',
   'tests/compatibility/promise-submission.long.test.ts',

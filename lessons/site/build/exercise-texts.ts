@@ -15,7 +15,7 @@ import type { ExerciseProse } from '../features/tasks/exercise-prose.ts'
 import { proseFromFiles } from '../features/tasks/exercise-prose-files.ts'
 import type { FrozenTexts } from '../features/tasks/frozen.ts'
 import type { Language } from '../platform/language.ts'
-import type { StageOrigin } from '../session/messages.ts'
+import type { ClusterOrigin } from '../session/messages.ts'
 import { LAPTOP_PARTS, partsOfScene } from './scene-parts.ts'
 
 /** The build runs in the project's root. With `import.meta.glob`, Vite would bundle each file as a module. */
@@ -34,7 +34,7 @@ export const presetOfExercise = (id: string): string => currentPreset(`exercise:
 
 export const EXERCISES: readonly Exercise[] = [...SCENES.values()].map(({ exercise }) => exercise)
 
-function originOf(name: string): StageOrigin | undefined {
+function originOf(name: string): ClusterOrigin | undefined {
   const scene = SCENES.get(name)?.exercise
   if (!scene) return undefined
   return {
@@ -49,7 +49,7 @@ function originOf(name: string): StageOrigin | undefined {
 export function clustersFor(
   page: string,
   stage: { readonly preset?: string | undefined; readonly exercise?: string | undefined },
-): { readonly origin: StageOrigin; readonly exercise?: StageOrigin | undefined } {
+): { readonly origin: ClusterOrigin; readonly exercise?: ClusterOrigin | undefined } {
   const lesson = originOf(`lesson:${page}`)
   const exercise = originOf(`exercise:${stage.exercise}`)
   // A lesson's scene is small, and fetching it would be one more round trip before the prompt.

@@ -5,8 +5,8 @@ import { keepIfBest } from './best-session.ts'
 
 withFreshStorage()
 
-const keep = (stage: string, score: number, actions: unknown[], settled = false): void =>
-  keepIfBest(stage, { score, settled, session: { preset: 'exercise:a', actions } })
+const keep = (workspace: string, score: number, actions: unknown[], settled = false): void =>
+  keepIfBest(workspace, { score, settled, session: { preset: 'exercise:a', actions } })
 
 test('only a better score replaces the best session', () => {
   for (const [index, score] of [0.25, 0.5, 0.5, 0.25].entries()) keep('page', score, [index])

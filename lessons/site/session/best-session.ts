@@ -19,14 +19,14 @@ export const bestSessionStore: Store<BestSession> = defineStore({
 })
 
 /**
- * `stage` is the name under which the running session is saved. An embed uses it, because it names the embedding page. A score after
+ * `workspace` is the name under which the running session is saved. An embed uses it, because it names the embedding page. A score after
  * settling is kept apart, because it is the one that counts in an exam and can be lower than the live score.
  */
-export function keepIfBest(stage: string, { score, settled, session }: ScoredSession): void {
+export function keepIfBest(workspace: string, { score, settled, session }: ScoredSession): void {
   // Review tasks are not handed in.
-  if (stage.startsWith('review/')) return
+  if (workspace.startsWith('review/')) return
   const best = bestSessionStore.at(
-    `${settled ? '-settled' : ''}.${stage.startsWith('embed.') ? stage : session.preset}`,
+    `${settled ? '-settled' : ''}.${workspace.startsWith('embed.') ? workspace : session.preset}`,
   )
   // Some tasks are met from the start, so a drill that was only opened has a score.
   if (session.actions.length === 0) return

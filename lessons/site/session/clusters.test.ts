@@ -1,4 +1,4 @@
-/** Tests clusters.ts together with stage.ts below it and follow-reader.ts above it, as a lesson's page uses them. */
+/** Tests clusters.ts together with workspace-session.ts below it and follow-reader.ts above it, as a lesson's page uses them. */
 
 import { describe, expect, test, vi } from 'vitest'
 import { messagesDelivered, stubWorkers } from '../../../tests/helpers/fake-worker.ts'
@@ -9,7 +9,7 @@ import { importCopies } from '../../../tests/helpers/module-copies.ts'
 
 withFreshStorage()
 
-const STATEFUL = ['clusters', 'stage', 'state', 'panes', 'cluster-worker', 'help', 'recording', 'terminals']
+const STATEFUL = ['clusters', 'workspace-session', 'state', 'panes', 'cluster-worker', 'help', 'recording', 'terminals']
 
 const origin = { preset: 'lesson:a/b@2', seed: 1 }
 const exercise = { preset: 'exercise:a/b@2', seed: 1 }
@@ -158,10 +158,10 @@ describe('the clusters of a lesson', () => {
     expect(history.replaceState.mock.calls).toEqual([[undefined, '', '/a?b']])
   })
 
-  test('showing one starts the stage, and waits until that cluster runs', async () => {
+  test('showing one starts the workspace, and waits until that cluster runs', async () => {
     const tab = await newTab()
     const shown = vi.fn()
-    tab.onStageWanted(() => queueMicrotask(() => tab.workers.length === 0 && tab.open()))
+    tab.onWorkspaceWanted(() => queueMicrotask(() => tab.workers.length === 0 && tab.open()))
     void tab.showCluster('exercise').then(shown)
     await messagesDelivered()
     expect([tab.runningOrigin(), shown.mock.calls.length]).toEqual([exercise, 0])
@@ -172,7 +172,7 @@ describe('the clusters of a lesson', () => {
   })
 })
 
-describe('the stage of a lesson', () => {
+describe('the workspace of a lesson', () => {
   test('says once that a session began with an earlier version of the scene', async () => {
     const tab = await newTab()
     const isOutdatedWith = async (preset) => {
@@ -364,7 +364,7 @@ describe('a lesson that follows its reader', () => {
   test('stays open at a figure while a terminal, the editor or the exercise is in use', async () => {
     const lesson = await newLesson()
     lesson.followReader()
-    lesson.wantStage()
+    lesson.wantWorkspace()
     for (const frame of [{ busy: true }, { second: { busy: true } }, { editing: 'a.yaml' }]) {
       lesson.setState({ frame: { second: {}, ...frame } })
       expect(await lesson.scrollTo(FAR, 500).stateAfter(120)).toBe('open started')
@@ -385,11 +385,11 @@ describe('a lesson that follows its reader', () => {
     const lesson = await newLesson()
     lesson.followReader()
     lesson.toggle()
-    lesson.wantStage()
+    lesson.wantWorkspace()
     expect(await lesson.scrollTo(FAR, 500).stateAfter(120)).toBe('open started')
     lesson.toggle()
     expect(await lesson.scrollTo(500).stateAfter(120)).toBe('closed started')
-    lesson.wantStage()
+    lesson.wantWorkspace()
     expect(await lesson.stateAfter()).toBe('open started')
     expect(await lesson.scrollTo(FAR, 500).stateAfter(120)).toBe('closed started')
   })

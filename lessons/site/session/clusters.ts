@@ -1,6 +1,6 @@
 /**
  * Switches between the two simulated clusters of a lesson: the lesson's own and that of its exercise. Each has a saved
- * session. The stage (the panel with the cluster and its terminal) runs one at a time.
+ * session. The workspace (the panel with the cluster and its terminal) runs one at a time.
  */
 
 import { versionOf } from '#exercises/scene-names.ts'
@@ -8,18 +8,23 @@ import { defineStore, type Store } from '../platform/define-store.ts'
 import { pageLanguage } from '../platform/language.ts'
 import { STRINGS } from '../ui/strings.ts'
 import { sessionQueries } from './cluster-worker.ts'
-import type { StageOrigin } from './messages.ts'
+import type { ClusterOrigin } from './messages.ts'
 import { isSaving, saveOpenFile } from './open-file.ts'
-import { wantStage } from './panes.ts'
+import { wantWorkspace } from './panes.ts'
 import { sessionStore } from './saved-session.ts'
-import { closeStage, leaveStage, openStage, type Stage } from './stage.ts'
 import { dismissNotice, INITIAL_STATE, notify, whenOpened } from './state.ts'
 import { useUiState } from './use-ui-state.ts'
+import {
+  closeWorkspaceSession,
+  leaveWorkspaceSession,
+  openWorkspaceSession,
+  type WorkspaceSession,
+} from './workspace-session.ts'
 
 export type ClusterName = 'lesson' | 'exercise'
 
-export interface PageClusters extends Stage {
-  readonly exercise?: StageOrigin | undefined
+export interface PageClusters extends WorkspaceSession {
+  readonly exercise?: ClusterOrigin | undefined
   /** Called whenever the page's own cluster opens. */
   readonly onOpen: () => void
 }
@@ -27,7 +32,7 @@ export interface PageClusters extends Stage {
 let page: PageClusters | undefined
 let current: ClusterName = 'lesson'
 let onFirstOpen: () => void
-/** A lesson opens its clusters only when its stage is needed. */
+/** A lesson opens its clusters only when its workspace is needed. */
 const firstOpen = new Promise<void>((resolve) => {
   onFirstOpen = resolve
 })
@@ -72,7 +77,7 @@ function open({ name, origin, exercise, onOpen }: PageClusters, cluster: Cluster
   const isExercise = cluster === 'exercise' && exercise !== undefined
   current = isExercise ? 'exercise' : 'lesson'
   if (exercise) clusterChoiceStore.at(name).save(isExercise ? current : undefined)
-  openStage(isExercise ? { name: exerciseSlot(name), origin: exercise } : { name, origin }, linked)
+  openWorkspaceSession(isExercise ? { name: exerciseSlot(name), origin: exercise } : { name, origin }, linked)
   if (!isExercise) onOpen()
 }
 
@@ -85,13 +90,13 @@ export function openClusters(opened: PageClusters, linked: string | undefined): 
 
 export function closeClusters(): void {
   page = undefined
-  closeStage()
+  closeWorkspaceSession()
 }
 
 /** @internal Tests switch without waiting for a worker. */
 export function switchCluster(cluster: ClusterName): void {
   if (!page || cluster === current) return
-  leaveStage()
+  leaveWorkspaceSession()
   open(page, cluster)
   // The user expects to find the session as they left it, so no notice says that it was restored.
   dismissNotice()
@@ -107,11 +112,11 @@ export async function saveBeforeLeaving(): Promise<boolean> {
 }
 
 /**
- * Shows the stage with that cluster, or by default the current one, and waits for it to open. Resolves with false if the other
+ * Shows the workspace with that cluster, or by default the current one, and waits for it to open. Resolves with false if the other
  * cluster runs by then, so that the caller's action does not land there.
  */
 export async function showCluster(cluster?: ClusterName): Promise<boolean> {
-  wantStage()
+  wantWorkspace()
   await firstOpen
   const wanted = cluster ?? current
   if (wanted !== current && (await saveBeforeLeaving())) switchCluster(wanted)

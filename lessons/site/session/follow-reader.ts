@@ -1,19 +1,19 @@
 /**
- * Makes a lesson follow its reader. It begins as an essay. Its workspace (the stage) opens when there is something to
+ * Makes a lesson follow its reader. It begins as an essay. Its workspace opens when there is something to
  * type and closes at the next figure, unless the reader has chosen. A closed workspace keeps its cluster.
  *
  * The cluster is not loaded at first. After the first paint it loads on standby, with its clock stopped, unless the browser saves data.
- * Code whose result appears in the workspace calls `showPane` or `wantStage`.
+ * Code whose result appears in the workspace calls `showPane` or `wantWorkspace`.
  */
 
 import { defineStore, type Entry, type Store } from '../platform/define-store.ts'
 import { savesData } from '../platform/preferences.ts'
 import { whenReaderActs } from '../platform/reader.ts'
 import { currentCluster, hasSession, lastCluster } from './clusters.ts'
-import { onStageWanted } from './panes.ts'
-import { setStandby } from './stage.ts'
+import { onWorkspaceWanted } from './panes.ts'
 import { getState } from './state.ts'
 import { type Extent, needsClusterSoon, overlaps, READING_AREA, type Screen, shouldBeOpen } from './workspace-need.ts'
+import { setStandby } from './workspace-session.ts'
 
 type Layout = 'open' | 'closed'
 
@@ -24,7 +24,7 @@ const BLOCKS = '.prose .sl-markdown-content > *'
 /** The layout changes once scrolling has stopped, because correcting the position would interrupt it. */
 const SETTLE_MILLIS = 120
 
-/** Other pages always show their stage. */
+/** Other pages always show their workspace. */
 const lessonPage = (): HTMLElement | null => document.querySelector('[data-workspace]')
 const toggleButton = (): HTMLElement => document.querySelector('.workspace-toggle')!
 const pageName = (): string => lessonPage()!.dataset.page!
@@ -129,7 +129,7 @@ function followScrolling(): void {
 export function followReader(): void {
   if (!lessonPage()) return
   toggleButton().addEventListener('click', toggle)
-  onStageWanted(reveal)
+  onWorkspaceWanted(reveal)
   if (!savesData()) afterPaint(startOnStandby)
   // A share link is opened for its cluster.
   if (location.hash.startsWith('#s=')) storedChoice().save('open')

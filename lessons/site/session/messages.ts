@@ -14,8 +14,8 @@ import type { Scene } from '../ui/cluster/scene.ts'
 import type { LoadedExercise } from './worker/exercise.ts'
 import type { FetchAnswer } from './worker/internet.ts'
 
-/** The preset and seed that a stage starts from. */
-export interface StageOrigin {
+/** The preset and seed that a workspace starts from. */
+export interface ClusterOrigin {
   readonly preset: string
   readonly seed: number
   /** Its scene names manifests of the Tea Shop, so an exercise shows the customer's window. */
@@ -48,9 +48,9 @@ export type WhyQuestion =
   | { readonly type: 'request'; readonly url: string }
 
 export type WorkerCommand =
-  | { readonly type: 'start'; readonly origin: StageOrigin }
+  | { readonly type: 'start'; readonly origin: ClusterOrigin }
   /** Opens a session from a share link or storage. Falls back to `origin` if it is unreadable. */
-  | { readonly type: 'open'; readonly text: string; readonly origin: StageOrigin; readonly storedAs?: string }
+  | { readonly type: 'open'; readonly text: string; readonly origin: ClusterOrigin; readonly storedAs?: string }
   /** The page has stored the session. `all` names every stored session, so that the states of others can be deleted. */
   | { readonly type: 'keepState'; readonly storedAs: string; readonly all: readonly string[] }
   | { readonly type: 'enter'; readonly lines: readonly string[]; readonly terminal?: TerminalName }

@@ -3,7 +3,7 @@ import { type FakeWorker, stubWorkers } from '../../../tests/helpers/fake-worker
 import { stubClock } from '../../../tests/helpers/manual-clock.ts'
 import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { saveOpenFile, startAutosave, trackOpenFile } from './open-file.ts'
-import { closeStage, openStage } from './stage.ts'
+import { closeWorkspaceSession, openWorkspaceSession } from './workspace-session.ts'
 
 const page = new EventTarget()
 let workers: readonly FakeWorker[]
@@ -15,8 +15,8 @@ async function editFile(canSave: boolean) {
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage())
   for (const name of ['addEventListener', 'removeEventListener']) vi.stubGlobal(name, page[name].bind(page))
   workers = stubWorkers(() => ({ command: vi.fn() }))
-  openStage({ name: 'test', origin: { preset: 'empty', seed: 1 } }, undefined)
-  onTestFinished(closeStage)
+  openWorkspaceSession({ name: 'test', origin: { preset: 'empty', seed: 1 } }, undefined)
+  onTestFinished(closeWorkspaceSession)
   await confirmSave()
   const save = vi.fn(() => true)
   const hasChanges = () => save.mock.calls.length === 0

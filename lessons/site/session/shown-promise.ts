@@ -1,9 +1,9 @@
 /** A lesson's promise takes the place of the cluster in the workspace, until an action needs a cluster again. */
 import { defineStore, type Store } from '../platform/define-store.ts'
-import { onStageWanted, showPane } from './panes.ts'
-import { sendSuspension } from './stage.ts'
+import { onWorkspaceWanted, showPane } from './panes.ts'
 import { getState, type OfferedPromise, setState } from './state.ts'
 import { useUiState } from './use-ui-state.ts'
+import { sendSuspension } from './workspace-session.ts'
 
 /** The tab remembers it, for a reload. */
 export const shownPromiseStore: Store<true> = defineStore({
@@ -20,7 +20,7 @@ function setShown(isPromiseShown: boolean): void {
   sendSuspension()
 }
 
-onStageWanted(() => setShown(false))
+onWorkspaceWanted(() => setShown(false))
 
 export function showPromise(): void {
   showPane('terminal')

@@ -1,4 +1,4 @@
-/** Decides from what is on the screen whether a lesson's workspace (the stage beside its text) should be open. */
+/** Decides from what is on the screen whether a lesson's workspace (the panel beside its text) should be open. */
 
 /** The edges of an element, as fractions of the screen's height from its top. */
 export interface Extent {

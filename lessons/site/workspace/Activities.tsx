@@ -10,7 +10,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import { hasExerciseSession, showCluster, useCluster } from '../session/clusters.ts'
 import { showPromise, useIsPromiseShown } from '../session/shown-promise.ts'
 import { useUiState } from '../session/use-ui-state.ts'
-import type { SectionProps } from './stage-props.ts'
+import type { SectionProps } from './workspace-props.ts'
 
 interface Activity {
   readonly label: string

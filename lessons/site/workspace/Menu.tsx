@@ -21,8 +21,8 @@ import styles from './menu.css?inline'
 import { MENU_STRINGS } from './menu-strings.ts'
 import { PresetSelect } from './PresetSelect.tsx'
 import { StartOver } from './StartOver.tsx'
-import type { SectionProps } from './stage-props.ts'
 import { useOfferedPanes } from './use-panes.ts'
+import type { SectionProps } from './workspace-props.ts'
 
 export interface MenuProps extends SectionProps {
   readonly isPhone: boolean

@@ -1,7 +1,7 @@
 /** The playground's choice of a cluster. */
 import { useEffect, useState } from 'preact/hooks'
-import { startOver } from '../session/stage.ts'
 import { useUiState } from '../session/use-ui-state.ts'
+import { startOver } from '../session/workspace-session.ts'
 import type { Strings } from '../ui/strings.ts'
 
 const PRESETS = [

@@ -1,7 +1,7 @@
 /** The button that discards a session, with the reader's files. */
 import type { JSX } from 'preact'
 import { pageLanguage } from '../platform/language.ts'
-import { startOver } from '../session/stage.ts'
+import { startOver } from '../session/workspace-session.ts'
 import { ConfirmButton } from '../ui/ConfirmButton.tsx'
 import { MENU_STRINGS } from './menu-strings.ts'
 

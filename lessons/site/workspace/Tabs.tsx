@@ -4,8 +4,8 @@ import { isAssessment } from '../session/page-kind.ts'
 import { showPane } from '../session/panes.ts'
 import { showPromise } from '../session/shown-promise.ts'
 import { useUiState } from '../session/use-ui-state.ts'
-import type { SectionProps } from './stage-props.ts'
 import { useTabs } from './use-panes.ts'
+import type { SectionProps } from './workspace-props.ts'
 
 /** In a strict exam, the only tab also closes its pane. */
 export function Tabs({ isFolded, ...props }: SectionProps & { readonly isFolded: boolean }): JSX.Element | null {

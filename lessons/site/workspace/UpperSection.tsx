@@ -6,7 +6,7 @@ import { PANES } from '../features/panes.ts'
 import { useUiState } from '../session/use-ui-state.ts'
 import { lazyComponent } from '../ui/lazy-component.tsx'
 import type { Strings } from '../ui/strings.ts'
-import type { SectionProps } from './stage-props.ts'
+import type { SectionProps } from './workspace-props.ts'
 
 const Inspector = lazyComponent(async () => (await import('../features/inspector/Inspector.tsx')).Inspector)
 

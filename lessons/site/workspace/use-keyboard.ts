@@ -1,4 +1,4 @@
-/** An on-screen keyboard covers the page without resizing it, so the stage follows the part that is still visible. */
+/** An on-screen keyboard covers the page without resizing it, so the workspace follows the part that is still visible. */
 import { useEffect } from 'preact/hooks'
 
 /** In pixels. The browser's own bars cover less. */

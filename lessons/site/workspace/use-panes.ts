@@ -5,7 +5,7 @@ import { useCluster } from '../session/clusters.ts'
 import { isAssessment, type PageKind } from '../session/page-kind.ts'
 import type { Pane } from '../session/state.ts'
 import { useUiState } from '../session/use-ui-state.ts'
-import type { StageProps } from './stage-props.ts'
+import type { WorkspaceProps } from './workspace-props.ts'
 
 export function useOfferedPanes(kind: PageKind): readonly PaneEntry[] {
   // A text, because a new list would render the workspace again for each frame.
@@ -21,7 +21,7 @@ export function useOfferedPanes(kind: PageKind): readonly PaneEntry[] {
 }
 
 /** Besides the page's own tabs, the pane that was last opened from elsewhere has one. Tasks need the Files tab. */
-export function useTabs({ kind, tabs = [], picture, etcd }: StageProps, isPhone: boolean): readonly PaneEntry[] {
+export function useTabs({ kind, tabs = [], picture, etcd }: WorkspaceProps, isPhone: boolean): readonly PaneEntry[] {
   const isEssay = useCluster() === 'lesson' && kind === 'lesson'
   const own = ['map', ...tabs, isEssay ? picture && 'pictures' : 'files', etcd && 'members']
   const upper = useUiState((state) => state.upper)

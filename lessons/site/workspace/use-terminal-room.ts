@@ -9,7 +9,7 @@ import { getState } from '../session/state.ts'
 import { onCommandSuggested, onSecondTerminalWanted } from '../session/terminals.ts'
 import { isIn, sendKeyToTerminal } from './focus.ts'
 
-/** Both are CSS classes of the stage. Other pages give the terminal a fixed share. */
+/** Both are CSS classes of the workspace. Other pages give the terminal a fixed share. */
 export type TerminalRoom = 'prompt-only' | 'terminal-open' | undefined
 
 export function useTerminalRoom(kind: PageKind, isPhone: boolean): TerminalRoom {

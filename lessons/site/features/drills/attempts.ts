@@ -27,7 +27,7 @@ export interface Attempt {
 
 export const MAX_ATTEMPTS = 5
 
-export const stageName = (code: string): string => `drills/${code}`
+export const workspaceName = (code: string): string => `drills/${code}`
 
 /** Version 1 had no `explained`. The id of an entry is the drill's code. */
 export const attemptStore: Store<Omit<Attempt, 'code'>> = defineStore({ key: 'drill.*', version: 2, read: readAttempt })
@@ -72,11 +72,11 @@ export function pastDrills(): readonly string[] {
 
 export function discardAttempt(code: string): void {
   attemptStore.at(code).save(undefined)
-  sessionStore.at(stageName(code)).save(undefined)
+  sessionStore.at(workspaceName(code)).save(undefined)
 }
 
 const hasWork = ({ code, hints, explained }: Attempt): boolean =>
-  hints.length + explained.length > 0 || sessionStore.at(stageName(code)).text() !== undefined
+  hints.length + explained.length > 0 || sessionStore.at(workspaceName(code)).text() !== undefined
 
 const MAX_SOLUTIONS = 30
 

@@ -1,12 +1,12 @@
 /**
  * Grades exam questions by replaying their saved sessions in a separate web worker, which displays nothing. A
- * `StageOrigin` names the initial cluster from which a session is replayed.
+ * `ClusterOrigin` names the initial cluster from which a session is replayed.
  */
 
 import { startWorker } from '../../platform/worker-client.ts'
 import { keepIfBest } from '../../session/best-session.ts'
 import { type ClusterWorker, queriesOf } from '../../session/cluster-worker.ts'
-import type { ClusterEvents, StageOrigin } from '../../session/messages.ts'
+import type { ClusterEvents, ClusterOrigin } from '../../session/messages.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
 
 /** Replaying and settling a question takes seconds. This only catches a worker that no longer responds. */
@@ -14,7 +14,7 @@ const TIMEOUT_MILLIS = 180_000
 
 export interface Grader {
   /** Resolves to undefined if the session cannot be opened or graded. Call it for one question at a time. */
-  readonly grade: (id: string, origin: StageOrigin, session: string) => Promise<Graded | undefined>
+  readonly grade: (id: string, origin: ClusterOrigin, session: string) => Promise<Graded | undefined>
   readonly stop: () => void
 }
 

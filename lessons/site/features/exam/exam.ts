@@ -50,10 +50,10 @@ export interface ScoredQuestion {
 const MINUTE_MILLIS = 60_000
 
 /** The storage key of a question's session. */
-export const stageName = (id: string, practised: boolean): string => `exams/${practised ? 'practice/' : ''}${id}`
+export const workspaceName = (id: string, practised: boolean): string => `exams/${practised ? 'practice/' : ''}${id}`
 
 /** Undefined if the user has done nothing in the question's cluster during this attempt. */
-export const savedSessionOf = (id: string): string | undefined => sessionStore.at(stageName(id, false)).text()
+export const savedSessionOf = (id: string): string | undefined => sessionStore.at(workspaceName(id, false)).text()
 
 export const shuffleQuestions = <T extends { readonly id: string }>(
   questions: readonly T[],
@@ -97,7 +97,8 @@ export const saveRun = (exam: string, run: ExamRun): boolean => examStore.at(exa
 
 /** Discards the clusters of the questions, and those of their practice. */
 export function discardSessions(ids: readonly string[]): void {
-  for (const id of ids) for (const practised of [true, false]) sessionStore.at(stageName(id, practised)).save(undefined)
+  for (const id of ids)
+    for (const practised of [true, false]) sessionStore.at(workspaceName(id, practised)).save(undefined)
 }
 
 /** A retake avoids the questions and variants of this many attempts. */

@@ -37,7 +37,7 @@ async function start(): Promise<void> {
 
 function Preview({ exercise, language, prose }: LessonExerciseProps) {
   const strings = STRINGS[language]
-  const hasStage = useUiState(({ opening }) => !opening)
+  const hasWorkspace = useUiState(({ opening }) => !opening)
   const isHydrated = useIsHydrated()
   const [isSolved, setSolved] = useState(false)
   useEffect(() => setSolved(progressIn(exercise).done), [])
@@ -49,7 +49,7 @@ function Preview({ exercise, language, prose }: LessonExerciseProps) {
       </header>
       <p class="start-exercise">
         <button type="button" disabled={!isHydrated} onClick={start}>
-          {hasStage && hasExerciseSession() ? strings.continueExercise : strings.startExercise}
+          {hasWorkspace && hasExerciseSession() ? strings.continueExercise : strings.startExercise}
         </button>
         <span>{strings.ownCluster}</span>
       </p>

@@ -23,8 +23,8 @@ interface InvariantRowProps {
   readonly onReplace: (replacement?: Invariant) => void
 }
 
-/** As the stage's clock shows it. */
-export const stageTime = (at: number): string => clockText(Math.max(0, at - (getState().frame?.start ?? 0)))
+/** As the workspace's clock shows it. */
+export const workspaceTime = (at: number): string => clockText(Math.max(0, at - (getState().frame?.start ?? 0)))
 
 export const StatusSign = ({ type }: Pick<InvariantStatus, 'type'>): JSX.Element => (
   <span class="invariant-sign" aria-hidden="true">
@@ -69,7 +69,7 @@ function LastBreach({ invariant, status, language, onReplace }: InvariantRowProp
   return (
     <p class="invariant-line">
       <span>
-        {strings.brokeAt(stageTime(from))}
+        {strings.brokeAt(workspaceTime(from))}
         {until !== undefined && strings.lasted(until - from)}
       </span>
       {until !== undefined && <Values values={values} language={language} />}
@@ -121,7 +121,7 @@ export function InvariantRow(props: InvariantRowProps): JSX.Element {
             <strong class="invariant-status" aria-live="polite">
               {strings.status[type]}
             </strong>{' '}
-            {type === 'holds' && status?.heldFrom !== undefined && strings.since(stageTime(status.heldFrom))}
+            {type === 'holds' && status?.heldFrom !== undefined && strings.since(workspaceTime(status.heldFrom))}
           </span>
           {status && (status.heldFrom !== undefined || status.breachCount > 0) && <Track status={status} />}
           <Values values={status?.values ?? []} language={language} />

@@ -18,7 +18,7 @@ import type { Search } from '../search/create-search.ts'
 import { SearchView } from '../search/SearchView.tsx'
 import { isSearching } from '../search/state.ts'
 import { invariantsQueries } from './ask.ts'
-import { stageTime } from './InvariantRow.tsx'
+import { workspaceTime } from './InvariantRow.tsx'
 import { APPLY_FIX, type InvariantSet } from './model.ts'
 import { runAndSettle } from './run-command.ts'
 import { INVARIANT_STRINGS } from './strings.ts'
@@ -65,7 +65,11 @@ export function SearchPanel({ search, set, language, onSearch, onClose }: Search
     void onSearch()
   }
   return (
-    <PlayerPanel title={strings.attackFrom(stageTime(source?.start?.until ?? 0))} language={language} onClose={onClose}>
+    <PlayerPanel
+      title={strings.attackFrom(workspaceTime(source?.start?.until ?? 0))}
+      language={language}
+      onClose={onClose}
+    >
       <div class="invariant-actions">
         {(isStale || search.state.status === 'stopped') && !isApplying && !isSearching(search.state) && (
           <button type="button" class="main" onClick={searchAgain}>

@@ -1,6 +1,6 @@
 /**
  * Renders the frame around a picture: the title, the graphic/text toggle, the selector of the subject (the object shown), the empty state
- * and the caption. A picture appears either in the lesson's text or on the stage, the cluster panel next to it.
+ * and the caption. A picture appears either in the lesson's text or in the workspace next to it.
  */
 
 import type { ComponentChildren } from 'preact'
@@ -22,7 +22,7 @@ interface FrameProps {
   readonly language: Language
   readonly options: PictureOptions
   readonly caption?: string
-  /** On the stage, the control that replaces the title. */
+  /** In the workspace, the control that replaces the title. */
   readonly chooser?: ComponentChildren
 }
 
@@ -99,7 +99,7 @@ export function PictureFrame({ name, language, options: initial, caption, choose
   const options = { ...chosen, system: useUiState((state) => state.system) }
   const isPast = useUiState((state) => state.frame?.isViewingPast ?? false)
   const isShown = (useSignal(shownPicture)?.name ?? 'timeline') === name
-  const isOnStage = useUiState(({ upper }) => upper === 'pictures') && isShown && !chooser
+  const isInWorkspace = useUiState(({ upper }) => upper === 'pictures') && isShown && !chooser
   const view = useView(name, isVisible)
   const { result, error } = usePictureData(name, options, isVisible && view !== 'failed')
   const setOptions = (change: PictureOptions) => setChosen((before) => ({ ...before, ...change }))
@@ -111,7 +111,7 @@ export function PictureFrame({ name, language, options: initial, caption, choose
   const isSelectorInHead = chooser !== undefined && width >= MIN_WIDTH_FOR_ONE_ROW
   return (
     <figure
-      class={`picture not-content${isOnStage ? ' on-stage' : ''}`}
+      class={`picture not-content${isInWorkspace ? ' on-stage' : ''}`}
       data-picture={name}
       aria-label={strings.titles[name]}
     >
@@ -130,11 +130,11 @@ export function PictureFrame({ name, language, options: initial, caption, choose
           <button
             type="button"
             class="picture-open"
-            title={strings.openOnStage}
-            aria-label={isOnStage ? strings.onStage : strings.openOnStage}
+            title={strings.openInWorkspace}
+            aria-label={isInWorkspace ? strings.inWorkspace : strings.openInWorkspace}
             onClick={() => showPicture({ name, options: chosen })}
           >
-            <span>{strings.onStage}</span>
+            <span>{strings.inWorkspace}</span>
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
               <path d="M6 2H2v10h10V8M8.5 1.5h4v4M12.5 1.5 6.5 7.5" />
             </svg>

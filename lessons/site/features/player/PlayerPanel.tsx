@@ -1,6 +1,6 @@
 /**
  * A panel with room for a search and its player. It is not modal, and leaves the terminal usable: it lies over the essay, or beside the
- * stage on a page without one. A narrow screen shows it in place of the current pane. Only one is open at a time.
+ * workspace on a page without one. A narrow screen shows it in place of the current pane. Only one is open at a time.
  */
 import { type ComponentChildren, type JSX, render } from 'preact'
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'

@@ -2,7 +2,7 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { PROJECT_PRESET } from '#exercises/scene-names.ts'
 import { messagesDelivered, stubWorkers } from '../../../../tests/helpers/fake-worker.ts'
 import { memoryStorage } from '../../../../tests/helpers/memory-storage.ts'
-import { closeStage, openStage, startOver } from '../../session/stage.ts'
+import { closeWorkspaceSession, openWorkspaceSession, startOver } from '../../session/workspace-session.ts'
 import { folderKeeper } from './shop-folder.ts'
 import { storedStage } from './stored-files.ts'
 
@@ -18,14 +18,14 @@ beforeEach(() => {
   for (const name of ['addEventListener', 'removeEventListener']) vi.stubGlobal(name, vi.fn())
   vi.stubGlobal('location', { hash: '' })
   stubWorkers(answering)
-  return closeStage
+  return closeWorkspaceSession
 })
 afterAll(() => void vi.unstubAllGlobals())
 
 const web = (text: string) => ({ 'web.yaml': text })
 
 async function openProject(linked?: string) {
-  openStage({ name: 'project/compose', origin: { preset: PROJECT_PRESET, seed: 1 } }, linked)
+  openWorkspaceSession({ name: 'project/compose', origin: { preset: PROJECT_PRESET, seed: 1 } }, linked)
   await messagesDelivered()
   const keep = folderKeeper('compose', web('reference'))
   keep(web('reference'))

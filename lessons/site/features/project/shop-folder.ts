@@ -6,9 +6,9 @@ import { useEffect, useState } from 'preact/hooks'
 import type { ShopFiles, StageId } from '#exercises/project/stages.ts'
 import { isProject } from '#exercises/scene-names.ts'
 import { queriesOf, sendCommand } from '../../session/cluster-worker.ts'
-import { startOver } from '../../session/stage.ts'
 import { getState } from '../../session/state.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
+import { startOver } from '../../session/workspace-session.ts'
 import { areSameFiles, backUpFiles, saveStageFiles, startingFiles, staysInFolder } from './stored-files.ts'
 
 const projectQueries = queriesOf<typeof import('./queries.ts')>('project/queries')

@@ -2,8 +2,8 @@
 
 import { reportBug } from '../../platform/failures.ts'
 import { pageLanguage } from '../../platform/language.ts'
-import { runningOrigin } from '../../session/stage.ts'
 import { dismissNotice, getState, notify, setFileOffer } from '../../session/state.ts'
+import { runningOrigin } from '../../session/workspace-session.ts'
 import { STRINGS } from '../../ui/strings.ts'
 import { stepsQueries } from './ask.ts'
 import type { LessonStep } from './model.ts'

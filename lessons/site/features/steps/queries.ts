@@ -1,7 +1,7 @@
 /** What the steps of an essay ask the cluster's worker. */
 
 import { beginHistory, type History } from '#engine/cluster/history.ts'
-import type { StageOrigin } from '../../session/messages.ts'
+import type { ClusterOrigin } from '../../session/messages.ts'
 import { chineseOutput } from '../../session/worker/frames.ts'
 import { initialWorldFor, initialWorldOf } from '../../session/worker/initial-world.ts'
 import { type Cluster, fastForward } from '../../session/worker/session.ts'
@@ -17,7 +17,7 @@ export { previousSessionOf as previousSession } from './worker/previous-session.
 export const progress = ({ history, helpSettings }: Cluster, query: ProgressQuery): Progress =>
   progressOf(inputsOf(history), query, helpSettings?.language !== undefined)
 
-type Origin = Pick<StageOrigin, 'preset' | 'seed'>
+type Origin = Pick<ClusterOrigin, 'preset' | 'seed'>
 
 const startOf = ({ preset, seed }: Origin): History => beginHistory(preset, seed, initialWorldOf(preset, seed)!)
 

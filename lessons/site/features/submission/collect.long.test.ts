@@ -73,10 +73,10 @@ test('the course exports exercises, questions and drills, and names solved ones 
 test('in shared storage, a site gets only the sessions of its own pages', () => {
   store('localStorage', 'session.pods/probes/exercise', session(PROBES, 'course'))
   for (const site of ['https://a.example', 'https://a.example.org']) {
-    const stage = `embed.${site}/week-1#0.x`
+    const workspace = `embed.${site}/week-1#0.x`
     const folder = `${site}/folder/`
-    store('localStorage', `about.${stage}`, { folder, about: { exercise: 'scale', scene: 'x' } })
-    keepIfBest(stage, { score: 1, settled: false, session: session(`exercise:${folder}`, site) })
+    store('localStorage', `about.${workspace}`, { folder, about: { exercise: 'scale', scene: 'x' } })
+    keepIfBest(workspace, { score: 1, settled: false, session: session(`exercise:${folder}`, site) })
     saveProgress(`${site}/lost/`, { done: true })
   }
   store('localStorage', 'session.embed.https://a.example/old#0.y', session('exercise:https://a.example/old/', 'old'))

@@ -22,7 +22,7 @@ import { loadAllWork } from '../promises/work.ts'
 
 interface StoredSession {
   /** The rest of its storage key. That of an embed starts with `embed.` and the URL of the embedding page. */
-  readonly stage: string
+  readonly workspace: string
   readonly preset: string
   /** Undefined for a running session, whose score is not known. */
   readonly score: number | undefined
@@ -33,10 +33,10 @@ interface StoredSession {
 function storedSessions(): readonly StoredSession[] {
   const running = sessionStore
     .ids()
-    .map((stage) => ({ stage, score: undefined, isSettled: false, session: sessionStore.at(stage).load() }))
+    .map((workspace) => ({ workspace, score: undefined, isSettled: false, session: sessionStore.at(workspace).load() }))
   const best = bestSessionStore.ids().map((id) => {
     const { score, session } = bestSessionStore.at(id).load() ?? {}
-    return { stage: id.slice(id.indexOf('.') + 1), score, isSettled: id.startsWith('-settled.'), session }
+    return { workspace: id.slice(id.indexOf('.') + 1), score, isSettled: id.startsWith('-settled.'), session }
   })
   return [...running, ...best].flatMap((stored) => {
     const session = fieldsOf(stored.session)
@@ -104,8 +104,9 @@ export function courseSubmission(name: string): Submission {
   const solved = Object.entries(loadProgress().exercises).flatMap(([id, { done, met }]) =>
     id.includes('/') ? (done ? [id] : []) : met,
   )
-  const identify = ({ stage, preset }: StoredSession): EmbeddedExercise | undefined => {
-    const exercise = stage.startsWith('embed.') || stage.startsWith('review/') ? undefined : exerciseOfPreset(preset)
+  const identify = ({ workspace, preset }: StoredSession): EmbeddedExercise | undefined => {
+    const exercise =
+      workspace.startsWith('embed.') || workspace.startsWith('review/') ? undefined : exerciseOfPreset(preset)
     return exercise === undefined ? undefined : { exercise }
   }
   return submissionOf(
@@ -135,15 +136,15 @@ export function embedSubmission(name: string, origin: string): Submission {
   const prefix = `embed.${origin}/`
   const records = embedRecordStore
     .ids()
-    .filter((stage) => stage.startsWith(prefix))
-    .flatMap((stage) => embedRecordStore.at(stage).load() ?? [])
+    .filter((workspace) => workspace.startsWith(prefix))
+    .flatMap((workspace) => embedRecordStore.at(workspace).load() ?? [])
   // A session of an earlier release has no record until its page is opened again. By default, the id is the name of the folder.
   const idOf = (folder: string): string =>
     records.find((record) => record.folder === folder)?.about.exercise ?? folder.split('/').at(-2)!
-  const identify = ({ stage, preset }: StoredSession): EmbeddedExercise | undefined => {
-    const folder = stage.startsWith(prefix) ? folderOfPreset(preset) : undefined
+  const identify = ({ workspace, preset }: StoredSession): EmbeddedExercise | undefined => {
+    const folder = workspace.startsWith(prefix) ? folderOfPreset(preset) : undefined
     if (folder === undefined) return undefined
-    return embedRecordStore.at(stage).load()?.about ?? { exercise: idOf(folder) }
+    return embedRecordStore.at(workspace).load()?.about ?? { exercise: idOf(folder) }
   }
   // Progress is kept by folder and not by embedding page, so another site must not learn it by naming the folder.
   const solved = Object.entries(loadProgress().exercises).filter(

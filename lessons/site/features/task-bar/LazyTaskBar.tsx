@@ -1,4 +1,4 @@
-/** Loads the task bar once a narrow screen shows the stage in place of the tasks. */
+/** Loads the task bar once a narrow screen shows the workspace in place of the tasks. */
 
 import type { Language } from '../../platform/language.ts'
 import { useMediaQuery } from '../../platform/use-media-query.ts'

@@ -1,5 +1,5 @@
 /**
- * Keeps the Checks of an exercise out of the stage's worker, where they would block the terminal for seconds. A grading stops at the first
+ * Keeps the Checks of an exercise out of the workspace's worker, where they would block the terminal for seconds. A grading stops at the first
  * Check whose results are unknown. The page has another worker run it, and asks again with the results.
  */
 import type { FileCheckResult } from '#engine/check/checks/each.ts'

@@ -16,7 +16,7 @@ import { withKnownResults } from './deferred-checks.ts'
 
 const NOT_LOADED: Graded = { loaded: false, tasks: [], score: { got: 0, of: 0 }, done: false }
 
-/** Grades only the exercise `id`, because the stage may have switched to another cluster. */
+/** Grades only the exercise `id`, because the workspace may have switched to another cluster. */
 export function grade(
   entry: LoadedExercise | undefined,
   id: string,

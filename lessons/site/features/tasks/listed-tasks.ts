@@ -1,4 +1,4 @@
-/** The tasks that the page's text shows. A narrow screen hides that text behind the stage, which therefore repeats them. */
+/** The tasks that the page's text shows. A narrow screen hides that text behind the workspace, which therefore repeats them. */
 import { signal } from '@preact/signals-core'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'

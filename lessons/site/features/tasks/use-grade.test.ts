@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { stubWorkers } from '../../../../tests/helpers/fake-worker.ts'
 import { memoryStorage } from '../../../../tests/helpers/memory-storage.ts'
 import { useAttempt } from '../../screens/drills/use-attempt.ts'
-import { closeStage, openStage } from '../../session/stage.ts'
+import { closeWorkspaceSession, openWorkspaceSession } from '../../session/workspace-session.ts'
 import { useGrade } from './use-grade.ts'
 
 /** Runs a hook beside a worker that answers queries in order. The learner has acted once, and the clock runs. */
@@ -28,7 +28,7 @@ function mount(useHook: () => unknown, { millis = 10, done = false } = {}) {
   vi.stubGlobal('document', {})
   for (const area of ['localStorage', 'sessionStorage']) vi.stubGlobal(area, memoryStorage())
   for (const name of ['addEventListener', 'removeEventListener', 'reportError']) vi.stubGlobal(name, vi.fn())
-  openStage({ name: 'test', origin: { preset: 'empty', seed: 1 } }, undefined)
+  openWorkspaceSession({ name: 'test', origin: { preset: 'empty', seed: 1 } }, undefined)
   const root = {} as HTMLElement
   const Component = () => void useHook()
   render(h(Component, {}), root)
@@ -37,7 +37,7 @@ function mount(useHook: () => unknown, { millis = 10, done = false } = {}) {
   onTestFinished(async () => {
     render(null, root)
     await vi.runOnlyPendingTimersAsync()
-    closeStage()
+    closeWorkspaceSession()
     vi.useRealTimers()
     vi.unstubAllGlobals()
   })

@@ -26,7 +26,7 @@ const terminalSearchQueries = queriesOf<typeof import('./queries.ts')>('terminal
 
 export interface TerminalSearchProps {
   readonly language: Language
-  /** The name of the page's stage. */
+  /** The name of the page's workspace. */
   readonly name: string
 }
 

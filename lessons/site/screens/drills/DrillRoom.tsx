@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { hintTexts } from '#shared/drill-hints.ts'
 import { drillsQueries } from '../../features/drills/ask.ts'
-import { type Attempt, stageName } from '../../features/drills/attempts.ts'
+import { type Attempt, workspaceName } from '../../features/drills/attempts.ts'
 import type { DrillView } from '../../features/drills/service.ts'
 import { DRILL_STRINGS, type DrillStrings } from '../../features/drills/strings.ts'
 import { Task } from '../../features/tasks/Task.tsx'
@@ -13,7 +13,7 @@ import { useUiState } from '../../session/use-ui-state.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { STRINGS } from '../../ui/strings.ts'
-import { Stage } from '../../workspace/Stage.tsx'
+import { Workspace } from '../../workspace/Workspace.tsx'
 import { Briefing } from './Briefing.tsx'
 import { Bullets, PostMortem } from './PostMortem.tsx'
 import { attemptTitle } from './UnfinishedDrills.tsx'
@@ -185,9 +185,9 @@ export function DrillRoom({ view, opened, language, lessonTitles, leave, next }:
         <Incident view={view} running={running} language={language} />
         {outcome && <PostMortem {...{ view, outcome, language, lessonTitles }} />}
       </div>
-      <Stage
+      <Workspace
         kind="drill"
-        name={stageName(view.code)}
+        name={workspaceName(view.code)}
         language={language}
         origin={origin}
         textTab={strings.alert}

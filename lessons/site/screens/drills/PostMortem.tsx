@@ -92,7 +92,7 @@ function Cause({ view, at, language, lessonTitles }: PostMortemProps & { readonl
   )
 }
 
-/** It scrolls into view. It takes the focus too, unless the learner is typing in the stage. */
+/** It scrolls into view. It takes the focus too, unless the learner is typing in the workspace. */
 export function PostMortem(props: PostMortemProps) {
   const { view, outcome, language } = props
   const strings = DRILL_STRINGS[language]

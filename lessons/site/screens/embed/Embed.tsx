@@ -1,4 +1,4 @@
-/** Renders the contents of a `<kube-fold>` element's iframe: the stage, and the tasks if the element has an exercise. */
+/** Renders the contents of a `<kube-fold>` element's iframe: the workspace, and the tasks if the element has an exercise. */
 import { useEffect, useState } from 'preact/hooks'
 import { ExercisePanel } from '../../features/exercise/ExercisePanel.tsx'
 import { embedRecordStore, embedSubmission } from '../../features/submission/collect.ts'
@@ -8,9 +8,9 @@ import { Explanation } from '../../features/tasks/Explanation.tsx'
 import type { Language } from '../../platform/language.ts'
 import { useUiState } from '../../session/use-ui-state.ts'
 import type { Graded } from '../../session/worker/exercise.ts'
-import { Stage } from '../../workspace/Stage.tsx'
+import { Workspace } from '../../workspace/Workspace.tsx'
 import { answerExportRequests, applyTheme, emit, requestFile, requestSettings } from './host.ts'
-import { type EmbeddedStage, loadStage } from './load.ts'
+import { type EmbeddedWorkspace, loadWorkspace } from './load.ts'
 import { EMBED_STRINGS } from './strings.ts'
 
 function emitGrade({ done, score, tasks }: Graded): void {
@@ -18,19 +18,19 @@ function emitGrade({ done, score, tasks }: Graded): void {
   emit({ name: 'grade', detail: { done, score: score.got, maxScore: score.of, tasks: states } })
 }
 
-async function open(language: Language): Promise<EmbeddedStage> {
+async function open(language: Language): Promise<EmbeddedWorkspace> {
   if (parent === window) throw new Error(EMBED_STRINGS[language].notEmbedded)
   answerExportRequests()
-  const stage = await loadStage(await requestSettings(), language, requestFile)
-  const folder = stage.origin.exercise?.exercise.id
-  const { about } = stage
-  if (folder && about) embedRecordStore.at(stage.name).save({ folder, about })
-  return stage
+  const workspace = await loadWorkspace(await requestSettings(), language, requestFile)
+  const folder = workspace.origin.exercise?.exercise.id
+  const { about } = workspace
+  if (folder && about) embedRecordStore.at(workspace.name).save({ folder, about })
+  return workspace
 }
 
 /** The embedding page downloads the file, and can send it elsewhere instead. */
-function HandIn({ stage, language }: { readonly stage: EmbeddedStage; readonly language: Language }) {
-  const origin = /^embed\.(https?:\/\/[^/]+)\//.exec(stage.name)?.[1]
+function HandIn({ workspace, language }: { readonly workspace: EmbeddedWorkspace; readonly language: Language }) {
+  const origin = /^embed\.(https?:\/\/[^/]+)\//.exec(workspace.name)?.[1]
   if (origin === undefined) return null
   return (
     <details class="exercise hand-in not-content">
@@ -44,16 +44,18 @@ function HandIn({ stage, language }: { readonly stage: EmbeddedStage; readonly l
   )
 }
 
-/** The stage, or why there is none. Both are also reported to the embedding page. */
-function useStage(language: Language): readonly [stage: EmbeddedStage | undefined, error: string | undefined] {
-  const [stage, setStage] = useState<EmbeddedStage | undefined>(undefined)
+/** The workspace, or why there is none. Both are also reported to the embedding page. */
+function useWorkspace(
+  language: Language,
+): readonly [workspace: EmbeddedWorkspace | undefined, error: string | undefined] {
+  const [workspace, setWorkspace] = useState<EmbeddedWorkspace | undefined>(undefined)
   const [loadError, setLoadError] = useState<string | undefined>(undefined)
   const isReady = useUiState(({ frame }) => frame !== undefined)
   const isUnknown = useUiState((state) => state.loadError === 'no-such-cluster')
-  const error = isUnknown ? EMBED_STRINGS[language].unknownPreset(stage?.origin.preset ?? '') : loadError
+  const error = isUnknown ? EMBED_STRINGS[language].unknownPreset(workspace?.origin.preset ?? '') : loadError
   useEffect(() => {
     applyTheme()
-    open(language).then(setStage, ({ message }: Error) => setLoadError(message))
+    open(language).then(setWorkspace, ({ message }: Error) => setLoadError(message))
   }, [])
   useEffect(() => void (isReady && emit({ name: 'ready', detail: null })), [isReady])
   useEffect(() => {
@@ -61,12 +63,12 @@ function useStage(language: Language): readonly [stage: EmbeddedStage | undefine
     setLoadError(error)
     emit({ name: 'error', detail: { message: error } })
   }, [error])
-  return [stage, error]
+  return [workspace, error]
 }
 
 export function Embed({ language }: { readonly language: Language }) {
   const strings = EMBED_STRINGS[language]
-  const [stage, error] = useStage(language)
+  const [workspace, error] = useWorkspace(language)
   if (error !== undefined)
     return (
       <div class="embed message not-content" role="alert">
@@ -74,19 +76,19 @@ export function Embed({ language }: { readonly language: Language }) {
         <p>{error}</p>
       </div>
     )
-  if (!stage) return <div class="embed message not-content">{strings.loading}</div>
-  const id = stage.origin.exercise?.exercise.id
+  if (!workspace) return <div class="embed message not-content">{strings.loading}</div>
+  const id = workspace.origin.exercise?.exercise.id
   return (
     <div class={id === undefined ? 'embed' : 'embed with-tasks'}>
       {id !== undefined && (
         <div class="embed-tasks">
-          <ExercisePanel exercise={id} language={language} prose={stage.prose} onGrade={emitGrade}>
-            {stage.prose && <Explanation prose={stage.prose} language={language} />}
+          <ExercisePanel exercise={id} language={language} prose={workspace.prose} onGrade={emitGrade}>
+            {workspace.prose && <Explanation prose={workspace.prose} language={language} />}
           </ExercisePanel>
-          <HandIn stage={stage} language={language} />
+          <HandIn workspace={workspace} language={language} />
         </div>
       )}
-      <Stage kind="embed" name={stage.name} language={language} origin={stage.origin} />
+      <Workspace kind="embed" name={workspace.name} language={language} origin={workspace.origin} />
     </div>
   )
 }

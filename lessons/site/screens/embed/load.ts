@@ -1,5 +1,5 @@
 /**
- * Turns the settings of a `<kube-fold>` element into the configuration of a stage (the panel with a simulated cluster
+ * Turns the settings of a `<kube-fold>` element into the configuration of a workspace (the panel with a simulated cluster
  * and its terminal). Throws an error that names the file or attribute.
  */
 
@@ -8,15 +8,15 @@ import { listedFilesOf, type ProseFields, proseFieldsOf } from '#engine/grading/
 import { type EmbeddedExercise, sceneDigest, shortHash } from '#shared/submission.ts'
 import { type ExerciseProse, exerciseProse } from '../../features/tasks/exercise-prose.ts'
 import type { Language } from '../../platform/language.ts'
-import type { StageOrigin } from '../../session/messages.ts'
+import type { ClusterOrigin } from '../../session/messages.ts'
 import type { EmbedSettings, FileResult, ManifestSource } from './protocol.ts'
 
 export type ReadFile = (url: string) => Promise<FileResult>
 
-export interface EmbeddedStage {
+export interface EmbeddedWorkspace {
   /** The key of the saved session. It changes when a file does, because the session would no longer replay. */
   readonly name: string
-  readonly origin: StageOrigin
+  readonly origin: ClusterOrigin
   readonly prose: ExerciseProse | undefined
   /** How a submission names the exercise. */
   readonly about?: EmbeddedExercise | undefined
@@ -51,7 +51,11 @@ async function readScene(read: ReadFile, folder: string, exercise: Exercise): Pr
 }
 
 /** The id becomes the folder's URL, so that progress is kept apart from that of the course and of other teachers. */
-async function loadExercise(read: ReadFile, folder: string, language: Language): Promise<Omit<EmbeddedStage, 'name'>> {
+async function loadExercise(
+  read: ReadFile,
+  folder: string,
+  language: Language,
+): Promise<Omit<EmbeddedWorkspace, 'name'>> {
   const url = `${folder}exercise.yaml`
   const written = valid(url, readExercise(await readText(read, url)))
   const exercise = { ...written, id: folder }
@@ -82,17 +86,21 @@ function readManifests(read: ReadFile, sources: readonly ManifestSource[]): Prom
   )
 }
 
-export async function loadStage(settings: EmbedSettings, language: Language, read: ReadFile): Promise<EmbeddedStage> {
+export async function loadWorkspace(
+  settings: EmbedSettings,
+  language: Language,
+  read: ReadFile,
+): Promise<EmbeddedWorkspace> {
   const { key, preset, exercise } = settings
   if (exercise !== undefined && preset !== undefined)
     throw new Error('<kube-fold> has both "exercise" and "preset". Remove "preset": exercise.yaml defines the cluster.')
-  const [stage, manifests] = await Promise.all([
+  const [workspace, manifests] = await Promise.all([
     exercise === undefined
       ? { origin: { preset: preset ?? 'three-nodes', seed: 1 }, prose: undefined, about: undefined }
       : loadExercise(read, exercise, language),
     readManifests(read, settings.manifests),
   ])
-  const origin = { ...stage.origin, manifests }
-  const about = stage.about && { ...stage.about, ...(manifests.length > 0 && { hasManifests: true as const }) }
-  return { name: `embed.${key}.${shortHash(JSON.stringify(origin))}`, origin, prose: stage.prose, about }
+  const origin = { ...workspace.origin, manifests }
+  const about = workspace.about && { ...workspace.about, ...(manifests.length > 0 && { hasManifests: true as const }) }
+  return { name: `embed.${key}.${shortHash(JSON.stringify(origin))}`, origin, prose: workspace.prose, about }
 }

@@ -24,7 +24,7 @@ import { showPane } from '../../session/panes.ts'
 import { StorageNotice } from '../../session/StorageNotice.tsx'
 import { getState } from '../../session/state.ts'
 import { STRINGS } from '../../ui/strings.ts'
-import { type AttemptedExam, type ExamProps, QuestionStage } from './ExamRoom.tsx'
+import { type AttemptedExam, type ExamProps, QuestionWorkspace } from './ExamRoom.tsx'
 
 const MAX_LEAVING_MILLIS = 15_000
 
@@ -234,7 +234,7 @@ function OpenQuestion({ exam, run, change, strings, questions, go, isLeaving }: 
           </button>
         </footer>
       </div>
-      <QuestionStage question={questions[at]!} run={run} exam={exam} />
+      <QuestionWorkspace question={questions[at]!} run={run} exam={exam} />
     </>
   )
 }

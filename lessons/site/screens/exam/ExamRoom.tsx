@@ -13,7 +13,7 @@ import {
   resume,
   runName,
   saveRun,
-  stageName,
+  workspaceName,
 } from '../../features/exam/exam.ts'
 import { examTranslator, type Translate } from '../../features/exam/exam-strings.ts'
 import type { Question } from '../../features/exam/questions.ts'
@@ -25,7 +25,7 @@ import type { Language } from '../../platform/language.ts'
 import { readArea, store, watchOtherTabs } from '../../platform/storage.ts'
 import { sessionName } from '../../session/saved-session.ts'
 import { getState, subscribe } from '../../session/state.ts'
-import { Stage } from '../../workspace/Stage.tsx'
+import { Workspace } from '../../workspace/Workspace.tsx'
 import { ExamAttempt } from './ExamAttempt.tsx'
 import { ExamGrading } from './ExamGrading.tsx'
 import { ExamStart } from './ExamStart.tsx'
@@ -91,7 +91,7 @@ function useRun(exam: Exam) {
     ...(attempted.questions ?? []).map((question) => question.id),
   ]
   const continueHere = () => {
-    const names = [runName(id), ...questionIds().map((question) => sessionName(stageName(question, false)))]
+    const names = [runName(id), ...questionIds().map((question) => sessionName(workspaceName(question, false)))]
     for (const name of names) if (readArea('localStorage', name) !== undefined) store('sessionStorage', name, undefined)
     reload()
   }
@@ -137,14 +137,14 @@ function ExamIntro({ exam, begin, strings }: Pick<ExamProps, 'begin' | 'strings'
   )
 }
 
-export const QuestionStage = ({
+export const QuestionWorkspace = ({
   question: { id, preset },
   run,
   exam,
 }: { readonly question: Question } & Pick<ExamProps, 'run' | 'exam'>) => (
-  <Stage
+  <Workspace
     key={id}
-    name={stageName(id, run.over)}
+    name={workspaceName(id, run.over)}
     language={exam.language}
     origin={{ preset, seed: run.seed }}
     kind={run.over ? 'exam-review' : run.strict ? 'strict-exam' : 'exam'}
@@ -165,7 +165,7 @@ function Practice({ exam, run, change, strings }: ExamProps) {
           <Explanation prose={question.prose} language={exam.language} />
         </ExercisePanel>
       </div>
-      <QuestionStage question={question} run={run} exam={exam} />
+      <QuestionWorkspace question={question} run={run} exam={exam} />
     </div>
   )
 }

@@ -30,7 +30,7 @@ import { useUiState } from '../../session/use-ui-state.ts'
 import { CommandText } from '../../ui/CommandText.tsx'
 import { InlineCode } from '../../ui/InlineCode.tsx'
 import { STRINGS } from '../../ui/strings.ts'
-import { Stage } from '../../workspace/Stage.tsx'
+import { Workspace } from '../../workspace/Workspace.tsx'
 import { Loading } from './Loading.tsx'
 import { PredictionForm, TerminalWork } from './TaskInputs.tsx'
 import '../../ui/styles/exam.css'
@@ -48,7 +48,7 @@ interface TaskRoomProps {
   readonly stop: () => void
 }
 
-/** A task always starts in a new cluster, so the sessions that the stage has saved are of no use. */
+/** A task always starts in a new cluster, so the sessions that the workspace has saved are of no use. */
 function discardTaskSessions(): void {
   for (const id of sessionStore.ids()) if (id.startsWith('review/')) sessionStore.at(id).save(undefined)
 }
@@ -154,7 +154,7 @@ function useOpenTask(): RefObject<HTMLHeadingElement> {
     discardTaskSessions()
     heading.current?.focus()
     return () => {
-      // The stage saves its session when it is removed, which happens after this.
+      // The workspace saves its session when it is removed, which happens after this.
       queueMicrotask(discardTaskSessions)
       showPane('lesson')
       document.documentElement.dataset.pane = 'lesson'
@@ -207,7 +207,7 @@ export function TaskRoom(props: TaskRoomProps) {
         {card && outcome && <Verdict {...props} card={card} outcome={outcome} />}
       </div>
       {card && (outcome || !isPrediction) ? (
-        <Stage
+        <Workspace
           kind="practice"
           name={exercise}
           language={language}

@@ -1,4 +1,4 @@
-/** Builds and inspects the cluster of a `drill:CODE` preset, in the web worker of the stage. */
+/** Builds and inspects the cluster of a `drill:CODE` preset, in the web worker of the workspace. */
 import type { World } from '#engine/cluster/world.ts'
 import type { Localized } from '#exercises/drills/cause.ts'
 import { alertDetail, buildDrill, type Drill, drillWorld, fixedCauses } from '#exercises/drills/index.ts'

@@ -4,7 +4,7 @@ import { presetWorld } from '#engine/cluster/presets/presets.ts'
 import type { World } from '#engine/cluster/world.ts'
 import { lazyPart } from '#engine/std/part.ts'
 import { isDrill, PROJECT_PRESET, SALE_PRESET } from '#exercises/scene-names.ts'
-import type { StageOrigin } from '../messages.ts'
+import type { ClusterOrigin } from '../messages.ts'
 import { drills, exerciseOf } from './exercise-store.ts'
 
 const scenes = lazyPart<typeof import('./exercise.ts')>('scenes')
@@ -12,7 +12,11 @@ const scenes = lazyPart<typeof import('./exercise.ts')>('scenes')
 export const project = lazyPart<typeof import('#exercises/project/cluster.ts')>('project')
 
 /** Undefined if the preset does not exist. */
-export function initialWorldOf(preset: string, seed: number, manifests?: StageOrigin['manifests']): World | undefined {
+export function initialWorldOf(
+  preset: string,
+  seed: number,
+  manifests?: ClusterOrigin['manifests'],
+): World | undefined {
   if (isDrill(preset)) return drills().worldOf(preset)
   if (preset === PROJECT_PRESET) return project().projectWorld()
   if (preset === SALE_PRESET) return project().saleWorld()
@@ -26,7 +30,7 @@ const bundled = lazyPart<typeof import('#engine/library/check-controllers.ts')>(
 /**
  * The World from which a recorded session replays. Undefined if the page lacks its preset or one of its controllers.
  */
-export function initialWorldFor(shared: ReplayRecording, manifests?: StageOrigin['manifests']): World | undefined {
+export function initialWorldFor(shared: ReplayRecording, manifests?: ClusterOrigin['manifests']): World | undefined {
   const world = initialWorldOf(shared.preset, shared.seed, manifests)
   if (!world || !shared.controllers) return world
   const { names, start } = bundled().checkControllers()

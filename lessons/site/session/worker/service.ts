@@ -1,5 +1,5 @@
 /**
- * Runs the stage's cluster in the worker. It advances the simulation in slices of a few milliseconds, so that commands
+ * Runs the workspace's cluster in the worker. It advances the simulation in slices of a few milliseconds, so that commands
  * from the page are handled promptly, and sends frames to the page.
  */
 import { DESCRIPTIONS } from '#engine/api/descriptions.ts'
@@ -14,7 +14,7 @@ import { stopped } from '../../platform/failures.ts'
 import { fetchDescriptions } from '../../platform/late-texts.ts'
 import { loadPart, withParts } from '../../platform/parts.ts'
 import { pageEvents } from '../../platform/worker-server.ts'
-import type { ClusterEvents, StageOrigin, WorkerCommand } from '../messages.ts'
+import type { ClusterEvents, ClusterOrigin, WorkerCommand } from '../messages.ts'
 import { fetchExercise, registerExercise } from './exercise-store.ts'
 import { chineseOutput, dumps, frameOf, initialSentState, progressOf, type SentState } from './frames.ts'
 import { pathOf, terminalOfFile } from './home.ts'
@@ -58,7 +58,7 @@ const KEEP_STATE_MILLIS = 1000
 const STORED_STATE = 'state '
 
 let session: Session | undefined
-/** The stage's initial world. */
+/** The workspace's initial world. */
 let initialWorld: World | undefined
 let sent: SentState = initialSentState(0)
 let isSuspended = false
@@ -100,14 +100,14 @@ function online(now: Session): Session {
   return history.world.isOnline ? now : { ...now, history: { ...history, world: withInternet(history.world) } }
 }
 
-function begin({ preset, seed, manifests, observation }: StageOrigin): void {
+function begin({ preset, seed, manifests, observation }: ClusterOrigin): void {
   const world = observation ? dumps().worldForTerminal(observation) : initialWorldOf(preset, seed, manifests)
   if (world) startSession(beginSession(preset, seed, withInternet(world)), world)
   else page.refused('no-such-cluster')
 }
 
 /** Opens a shared or saved session. If that fails, starts from the fallback and reports why. */
-function open(text: string, fallback: StageOrigin, storedAs: string | undefined): void {
+function open(text: string, fallback: ClusterOrigin, storedAs: string | undefined): void {
   const stored =
     storedAs === undefined ? undefined : lazyPart<{ readonly open?: SessionOpener }>(STORED_STATE + storedAs)()
   const shared = readShared(text)

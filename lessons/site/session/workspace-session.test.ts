@@ -4,20 +4,20 @@ import { memoryStorage } from '../../../tests/helpers/memory-storage.ts'
 import { failedDownload, isFailedDownload, isStopped } from '../platform/failures.ts'
 import { sendCommand, sessionQueries } from './cluster-worker.ts'
 import { changeHelpSettings, onHelpUsed } from './help.ts'
-import { askWhy, foldUpperPane, onStageWanted, showPane } from './panes.ts'
+import { askWhy, foldUpperPane, onWorkspaceWanted, showPane } from './panes.ts'
 import { commandHistory, savedNames, savedVersions } from './recording.ts'
+import { clusterState, dismissNotice, getState, subscribe, whenOpened } from './state.ts'
+import { onCommandSuggested, onPrinted, printNote, suggestCommand } from './terminals.ts'
 import {
-  closeStage,
+  closeWorkspaceSession,
   keepThisSession,
   loadSavedSession,
-  openStage,
+  openWorkspaceSession,
   reopenWithoutLast,
   retryDownload,
   setStandby,
   startOver,
-} from './stage.ts'
-import { clusterState, dismissNotice, getState, subscribe, whenOpened } from './state.ts'
-import { onCommandSuggested, onPrinted, printNote, suggestCommand } from './terminals.ts'
+} from './workspace-session.ts'
 
 const origin = { preset: 'one-node', seed: 1 }
 
@@ -31,7 +31,7 @@ const sessionOf = (...facts) => ({
 const typed = (...lines) => sessionOf(...lines.map(entered))
 
 afterEach(() => {
-  closeStage()
+  closeWorkspaceSession()
   vi.unstubAllGlobals()
 })
 
@@ -55,7 +55,7 @@ function open(linked) {
       return received.filter(({ type }) => types.includes(type))
     },
   }
-  openStage({ name: 'page', origin }, linked)
+  openWorkspaceSession({ name: 'page', origin }, linked)
   return page
 }
 
@@ -134,7 +134,7 @@ test('a query reports a failed download, and is cut off without a cluster', asyn
   page.refusal = failedDownload()
   expect(isFailedDownload(await failure())).toBe(true)
   expect(getState().hasDownloadFailed).toBe(true)
-  closeStage()
+  closeWorkspaceSession()
   expect(isStopped(await failure())).toBe(true)
 })
 
@@ -186,9 +186,9 @@ test('another cluster forgets the state of features, but keeps the choice of pan
   expect(localStorage.getItem('kubefold.session.page')).toBeNull()
 })
 
-test('a pane other than the lesson wants the stage, and only an upper one unfolds it', () => {
+test('a pane other than the lesson wants the workspace, and only an upper one unfolds it', () => {
   const wanted = vi.fn()
-  const stop = onStageWanted(wanted)
+  const stop = onWorkspaceWanted(wanted)
   foldUpperPane(true)
   showPane('lesson')
   askWhy(undefined)

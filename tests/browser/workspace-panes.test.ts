@@ -1,4 +1,4 @@
-/** The stage's dividers, its editor for `vi` and `nano`, and the durability of its session. */
+/** The workspace's dividers, its editor for `vi` and `nano`, and the durability of its session. */
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'

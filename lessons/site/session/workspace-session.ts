@@ -1,4 +1,4 @@
-/** Opens, saves and restarts the session of the stage, which is the page's cluster with its panes. */
+/** Opens, saves and restarts the session of the workspace, which is the page's cluster with its panes. */
 import type { ReplayRecording } from '#engine/cluster/history.ts'
 import { isScene } from '#exercises/scene-names.ts'
 import { isFailedDownload, messageOf } from '../platform/failures.ts'
@@ -7,9 +7,9 @@ import { sendCommand, startClusterWorker, stopClusterWorker } from './cluster-wo
 import { reportHelpUses, sendHelpSettings } from './help.ts'
 import type {
   ClusterEvents,
+  ClusterOrigin,
   Frame,
   ScoredSession,
-  StageOrigin,
   TerminalFrame,
   TerminalName,
   WorkerCommand,
@@ -19,12 +19,12 @@ import { openSlot, type SessionSlot, sessionName } from './saved-session.ts'
 import { getState, resetState, setState } from './state.ts'
 import { clearPrompt, print } from './terminals.ts'
 
-export interface Stage {
+export interface WorkspaceSession {
   readonly name: string
-  readonly origin: StageOrigin
+  readonly origin: ClusterOrigin
 }
 
-let stage: Stage | undefined
+let workspace: WorkspaceSession | undefined
 let slot: SessionSlot | undefined
 let stopWatchingTabs: (() => void) | undefined
 
@@ -51,8 +51,8 @@ function checkConflict(): void {
 
 /** In a conflict, the stored state belongs to the other version of the session. */
 function keepLastState(): void {
-  if (stage && !slot?.hasConflict())
-    sendCommand({ type: 'keepState', storedAs: sessionName(stage.name), all: storedNames() })
+  if (workspace && !slot?.hasConflict())
+    sendCommand({ type: 'keepState', storedAs: sessionName(workspace.name), all: storedNames() })
 }
 
 /** The number of actions in the share link from which the session was opened. */
@@ -70,12 +70,12 @@ function printOutput(terminal: TerminalName, { printed, prompt }: TerminalFrame)
 }
 
 function onFrame(frame: Frame): void {
-  if (frame.shared && stage) {
+  if (frame.shared && workspace) {
     // A fresh cluster may stand in for a saved session that could not be opened, which is kept until the user acts.
     const hadActions = getState().actionCount > 0 && !getState().opening
     if (hadActions || frame.shared.actions.length > 0) saveSession(frame.shared)
     checkConflict()
-    const { preset } = stage.origin
+    const { preset } = workspace.origin
     if (getState().preset === undefined) setState({ isOutdated: isScene(preset) && frame.shared.preset !== preset })
   }
   printOutput('main', frame)
@@ -95,7 +95,7 @@ function onFrame(frame: Frame): void {
 }
 
 function onScored(scored: ScoredSession): void {
-  const name = stage?.name ?? ''
+  const name = workspace?.name ?? ''
   // If the module cannot be loaded, the running session is still saved and exported.
   import('./best-session.ts').then(({ keepIfBest }) => keepIfBest(name, scored), console.warn)
 }
@@ -126,25 +126,30 @@ export function restart(first: WorkerCommand): void {
 /** Goes on after a failed download. That takes a new worker, because a browser may never repeat an import that has failed. */
 export function retryDownload(): void {
   const { hasDownloadFailed, session, frame, isFromLink } = getState()
-  if (!stage || !hasDownloadFailed) return
+  if (!workspace || !hasDownloadFailed) return
   const unapplied = stopClusterWorker().filter((command) => !('origin' in command))
   setState({ hasDownloadFailed: false, opening: true })
   if (session && frame) {
     // During a catch-up, the frame has the time of another history.
     const text = JSON.stringify(frame.catchUp === 'running' ? session : { ...session, until: frame.end })
-    restart({ type: 'open', text, origin: stage.origin, ...(!isFromLink && { storedAs: sessionName(stage.name) }) })
+    restart({
+      type: 'open',
+      text,
+      origin: workspace.origin,
+      ...(!isFromLink && { storedAs: sessionName(workspace.name) }),
+    })
   } else restart(firstCommand)
   if (frame) sendCommand({ type: 'setSpeed', speed: frame.speed })
   for (const command of unapplied) sendCommand(command)
 }
 
-export const runningStage = (): Stage | undefined => stage
+export const runningWorkspaceSession = (): WorkspaceSession | undefined => workspace
 
-export const runningOrigin = (): StageOrigin | undefined => stage?.origin
+export const runningOrigin = (): ClusterOrigin | undefined => workspace?.origin
 
-/** Opens a stage from a share link, the saved session, or its preset, in that order. */
-export function openStage(opened: Stage, linked: string | undefined): void {
-  stage = opened
+/** Opens a workspace from a share link, the saved session, or its preset, in that order. */
+export function openWorkspaceSession(opened: WorkspaceSession, linked: string | undefined): void {
+  workspace = opened
   slot = openSlot(opened.name, linked)
   stopWatchingTabs?.()
   stopWatchingTabs = watchOtherTabs(sessionName(opened.name), checkConflict)
@@ -160,11 +165,11 @@ export function openStage(opened: Stage, linked: string | undefined): void {
 }
 
 /** Saves the session and terminates the worker. */
-export function closeStage(): void {
+export function closeWorkspaceSession(): void {
   saveTime()
   stopClusterWorker()
   stopWatchingTabs?.()
-  stage = slot = stopWatchingTabs = undefined
+  workspace = slot = stopWatchingTabs = undefined
   resetState()
 }
 
@@ -173,9 +178,9 @@ function removeLinkFromUrl(): void {
   if (location.hash.startsWith('#s=')) history.replaceState(undefined, '', location.pathname + location.search)
 }
 
-/** Closes the stage before the page opens another one, and clears its share link and the unsent command. */
-export function leaveStage(): void {
-  closeStage()
+/** Closes the workspace before the page opens another one, and clears its share link and the unsent command. */
+export function leaveWorkspaceSession(): void {
+  closeWorkspaceSession()
   removeLinkFromUrl()
   clearPrompt()
 }
@@ -184,7 +189,7 @@ export function leaveStage(): void {
 export function loadSavedSession(): void {
   slot?.discardOwn()
   removeLinkFromUrl()
-  if (stage) openStage(stage, undefined)
+  if (workspace) openWorkspaceSession(workspace, undefined)
 }
 
 /** Resolves a conflict by replacing the saved session. */
@@ -197,9 +202,9 @@ export function keepThisSession(): void {
 }
 
 /** Discards the session and restarts the cluster. */
-export function startOver(origin = stage?.origin): void {
-  if (!stage || !origin) return
-  stage = { ...stage, origin }
+export function startOver(origin = workspace?.origin): void {
+  if (!workspace || !origin) return
+  workspace = { ...workspace, origin }
   slot?.save(undefined)
   removeLinkFromUrl()
   resetState()
@@ -210,13 +215,13 @@ export function startOver(origin = stage?.origin): void {
 export function reopenWithoutLast(): void {
   const session = lastSession()
   const actions = session?.actions.slice(0, -1) ?? []
-  if (!stage || !session || actions.length === 0) {
+  if (!workspace || !session || actions.length === 0) {
     startOver()
     return
   }
   const text = JSON.stringify({ ...session, actions, until: actions.at(-1)!.at })
   resetState({ session, isFromLink: getState().isFromLink })
-  restart({ type: 'open', text, origin: stage.origin, storedAs: sessionName(stage.name) })
+  restart({ type: 'open', text, origin: workspace.origin, storedAs: sessionName(workspace.name) })
 }
 
 /** Saves the simulated time when the tab is hidden, because browsers give no reliable event on close. */

@@ -1,5 +1,5 @@
 /**
- * The stage, which is the interactive panel next to a lesson: cluster map, terminal, files, pictures (live diagrams) and time controls. All
+ * The workspace, which is the interactive panel next to a lesson: cluster map, terminal, files, pictures (live diagrams) and time controls. All
  * of them show one simulated cluster, which runs in a web worker. A frame is a state update from the worker.
  */
 
@@ -39,11 +39,11 @@ import { useShortcuts, useShowEditor } from './focus.ts'
 import type { HelpProps } from './KeyboardHelp.tsx'
 import { ConflictNotice, DownloadNotice, SessionNotice } from './Notices.tsx'
 import { PresetSelect } from './PresetSelect.tsx'
-import type { SectionProps, StageProps } from './stage-props.ts'
 import { PaneBar, Tabs } from './Tabs.tsx'
 import { UpperSection } from './UpperSection.tsx'
 import { useOnScreenKeyboard } from './use-keyboard.ts'
 import { useTerminalRoom } from './use-terminal-room.ts'
+import type { SectionProps, WorkspaceProps } from './workspace-props.ts'
 
 /** The dialog has no place in the layout, so its failure is shown among the notices. */
 function HelpNotLoaded({ strings, open, close }: HelpProps) {
@@ -71,7 +71,7 @@ function FileOffer({ strings }: { readonly strings: Strings }) {
 }
 
 /** A narrow screen shows the map above the terminal, unless it is too short for both. */
-function useMapAboveTerminal({ kind }: StageProps): boolean {
+function useMapAboveTerminal({ kind }: WorkspaceProps): boolean {
   const isUprightPhone = useMediaQuery('(max-width: 56rem) and (min-height: 34rem)')
   const showsTerminal = useUiState((state) => state.pane === 'terminal')
   return isUprightPhone && showsTerminal && kind !== 'strict-exam' && kind !== 'embed'
@@ -85,7 +85,7 @@ function usePaneAttribute(): void {
   }, [pane])
 }
 
-async function openForPage({ name, language, origin, exercise, kind, picture, etcd }: StageProps): Promise<void> {
+async function openForPage({ name, language, origin, exercise, kind, picture, etcd }: WorkspaceProps): Promise<void> {
   const exam = isAssessment(kind)
   Object.assign(globalThis, { kubefoldHash: sessionQueries.hash })
   const onOpen = () => {
@@ -106,7 +106,7 @@ async function openForPage({ name, language, origin, exercise, kind, picture, et
   notify(texts?.refusalText(link, language) ?? STRINGS[language].paneNotLoaded)
 }
 
-function useSession(props: StageProps, showsShop: boolean): void {
+function useSession(props: WorkspaceProps, showsShop: boolean): void {
   const { kind, language } = props
   const free = kind === 'playground'
   useEffect(() => changeHelpSettings({ language, isWithheld: withholdsHelp(kind), showsShop }), [kind, showsShop])
@@ -119,7 +119,7 @@ function useSession(props: StageProps, showsShop: boolean): void {
   useEffect(() => offerBrowser(kind !== 'strict-exam' && !isDump), [kind, isDump])
 }
 
-function useIsFolded({ kind, folded = false }: StageProps): boolean {
+function useIsFolded({ kind, folded = false }: WorkspaceProps): boolean {
   const showsFiles = useUiState(({ pane, frame }) => pane === 'files' || frame?.editing !== undefined)
   // The "Why?" panel lies over the upper pane, and needs its room.
   const isFolded = useUiState((state) => (state.isFolded ?? folded) && !state.whyQuestion)
@@ -164,7 +164,7 @@ function Notices({ strings, language, kind, name }: SectionProps): JSX.Element {
   )
 }
 
-export function Stage(props: StageProps): JSX.Element {
+export function Workspace(props: WorkspaceProps): JSX.Element {
   const { kind, language } = props
   const strings = STRINGS[language]
   const isPhone = useMediaQuery('(max-width: 56rem)') && kind !== 'embed'

@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { stubWorkers } from '../../../tests/helpers/fake-worker.ts'
 import { load, store } from '../platform/storage.ts'
 import { sessionName } from './saved-session.ts'
-import { closeStage, openStage } from './stage.ts'
+import { closeWorkspaceSession, openWorkspaceSession } from './workspace-session.ts'
 
 function memoryStorage() {
   const items = new Map<string, string>()
@@ -18,7 +18,7 @@ function memoryStorage() {
 }
 
 afterEach(() => {
-  closeStage()
+  closeWorkspaceSession()
   vi.unstubAllGlobals()
 })
 
@@ -49,7 +49,7 @@ test('a session that cannot be opened is kept until the user acts in the fresh c
   const { receive } = stubBrowser()
   const saved = sessionOf('lesson:a/b@9', 'ls')
   store('localStorage', sessionName('page'), saved)
-  openStage({ name: 'page', origin: { preset: 'lesson:a/b@2', seed: 1 } }, undefined)
+  openWorkspaceSession({ name: 'page', origin: { preset: 'lesson:a/b@2', seed: 1 } }, undefined)
   await receive(sessionOf('lesson:a/b@2'))
   expect(load('localStorage', sessionName('page'))).toEqual(saved)
   await receive(sessionOf('lesson:a/b@2', 'pwd'))
@@ -64,7 +64,10 @@ test.each([
   const kept = () => command.mock.calls.filter(([{ type }]) => type === 'keepState').length
   const saved = sessionOf('one-node', 'ls')
   store('localStorage', sessionName('page'), saved)
-  openStage({ name: 'page', origin: { preset: 'one-node', seed: 1 } }, isLink ? JSON.stringify(saved) : undefined)
+  openWorkspaceSession(
+    { name: 'page', origin: { preset: 'one-node', seed: 1 } },
+    isLink ? JSON.stringify(saved) : undefined,
+  )
   await receive(saved)
   expect(kept()).toBe(keptAtOnce)
   await receive(sessionOf('one-node', 'ls', 'pwd'))
