@@ -1,4 +1,5 @@
 /** What the part `diagnosis` provides. */
+export { isFault, isTransient } from './causes/lookup.ts'
 export { diagnose } from './diagnose.ts'
 export { observationsOf } from './observations/observations.ts'
 export { proposalsFor } from './remedies/proposals.ts'

@@ -8,7 +8,6 @@
 import type { KubeObject } from '../api/object.ts'
 import type { Ingress } from '../api/types.generated.ts'
 import { storeOf, type World } from '../cluster/world.ts'
-import { isTransient } from '../diagnosis/model/cause.ts'
 import { type Link, rootOf } from '../diagnosis/model/chain.ts'
 import { type Subject as Question, referenceTo } from '../diagnosis/model/subject.ts'
 import { diagnosisPart } from '../diagnosis/part.ts'
@@ -73,7 +72,7 @@ const rootsIn = (world: World, question: Question): readonly Link[] =>
   diagnosisPart()
     .diagnose(world, question)
     .map(rootOf)
-    .filter(({ cause }) => cause.type !== 'unknown' && !isTransient(cause))
+    .filter(({ cause }) => cause.type !== 'unknown' && !diagnosisPart().isTransient(cause))
 
 const faultsIn = memoize((world: World): readonly Link[] => rootsIn(world, { type: 'cluster' }))
 

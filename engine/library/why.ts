@@ -1,6 +1,7 @@
 /** `why`: the diagnosis of the terminal's command, as data. */
+
 import type { World } from '../cluster/world.ts'
-import { isTransient } from '../diagnosis/model/cause.ts'
+import { isTransient } from '../diagnosis/causes/lookup.ts'
 import { type Chain, rootOf } from '../diagnosis/model/chain.ts'
 import { questionErrorText } from '../diagnosis/questions/error-texts.ts'
 import { isKnown } from '../diagnosis/questions/findings.ts'

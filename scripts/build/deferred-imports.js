@@ -52,6 +52,7 @@ export const DEFERRED_FILES = [
   'engine/check/schema/json-schema.ts',
   'engine/check/schema/problems.ts',
   'engine/cluster/presets/large-add-ons.ts',
+  'engine/diagnosis/causes/catalogue.ts',
   'engine/helm/chart/chart.ts',
   'engine/helm/chart/render.ts',
   'engine/helm/functions/collections.ts',

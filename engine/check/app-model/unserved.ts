@@ -5,7 +5,6 @@ import { serviceNamed } from '../../cluster/traffic/routes/host-names.ts'
 import type { World } from '../../cluster/world.ts'
 import { blockedBackendOf } from '../../conditions/connections/isolated-backends.ts'
 import { clusterNodes } from '../../diagnosis/lookup/cluster-state.ts'
-import { isFault } from '../../diagnosis/model/chain.ts'
 import { referenceTo } from '../../diagnosis/model/subject.ts'
 import { diagnosisPart } from '../../diagnosis/part.ts'
 import { capitalize } from '../../std/sentences.ts'
@@ -21,7 +20,7 @@ function requestFailureText(world: World, { url, from }: TrafficSource): string 
   const address = serviceNamed(world, 'default', host)?.service?.spec.clusterIP
   if (from !== undefined || !address || address === 'None') return undefined
   const request = (url.includes('://') ? url : `tcp://${url}`).replace(`//${host}`, `//${address}`)
-  const { diagnose, answerOf } = diagnosisPart()
+  const { diagnose, answerOf, isFault } = diagnosisPart()
   for (const node of clusterNodes(world)) {
     const chain = diagnose(world, { type: 'request', url: request, from: referenceTo('nodes', node) }).find(isFault)
     if (chain) return answerOf(chain, 'en').cause.replaceAll('`', '"')

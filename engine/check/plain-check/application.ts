@@ -1,17 +1,13 @@
 /** Checks a first installation of one application (a "plain check"), and lowers the errors that rest on a guess. */
 
 import type { ApplicationOptions, ResultWithInstallation } from '../deploy/cluster/installation.ts'
-import { tooLargeRule } from '../findings/cluster/too-large.ts'
-import { createFinding } from '../findings/rule.ts'
 import { downgradeBlankValueError } from '../load/helm/chart-defaults.ts'
 import { applicationAt, isImplausibleMove } from '../load/install-target/other-target.ts'
 import { judgesEncryptedValue } from '../load/prepare/stand-in-guesses.ts'
 import { type Application, leavesInputUnread } from '../model/applications/application.ts'
 import { type Finding, isBlockingError, placeText } from '../model/findings/finding.ts'
 import { standInFieldsOf } from '../model/objects/assumption.ts'
-import { kindOf, locationIn, titleOf } from '../model/objects/identity.ts'
-import { indexManifests } from '../model/objects/inventory.ts'
-import type { Manifest } from '../model/objects/manifest.ts'
+import { titleOf } from '../model/objects/identity.ts'
 import type { ApplicationResult } from '../model/results/report.ts'
 import { chartFindings } from '../rules/charts/chart-findings.ts'
 import { embeddedFindings } from '../rules/embedded/embedded-findings.ts'
@@ -19,18 +15,7 @@ import { byChecking, downgradeIfGuessed } from '../rules/guesses/guessed-finding
 import { doubtsByOtherValues, withDoubtsOfValues } from '../rules/guesses/other-values.ts'
 import { environmentWith, variablesOf } from '../rules/guesses/variables.ts'
 import { type InstallOutcome, validateOrSimulate } from './first-install.ts'
-
-/** The most Pods that one application is simulated with. */
-export const MAX_PODS = 10_000
-
-export function tooManyPodsFinding(manifests: readonly Manifest[]): Finding | undefined {
-  const workloads = indexManifests(manifests).workloads.filter(({ manifest }) => kindOf(manifest) !== 'CronJob')
-  const pods = workloads.reduce((sum, { replicas }) => sum + replicas, 0)
-  if (pods <= MAX_PODS) return undefined
-  const largest = workloads.reduce((one, other) => (other.replicas > one.replicas ? other : one))
-  const location = locationIn(largest.manifest, ['spec', 'replicas'])
-  return createFinding(tooLargeRule, location, { type: 'too-many-pods', pods, limit: MAX_PODS })
-}
+import { tooManyPodsFinding } from './too-many-pods.ts'
 
 /** A lint about a field that already has an error adds nothing. */
 function withoutRepeatedLints(findings: readonly Finding[]): readonly Finding[] {

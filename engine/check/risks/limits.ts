@@ -6,7 +6,7 @@ import type { Finding } from '../model/findings/finding.ts'
 import { locationIn } from '../model/objects/identity.ts'
 import { indexManifests } from '../model/objects/inventory.ts'
 import type { Manifest } from '../model/objects/manifest.ts'
-import { MAX_PODS } from '../plain-check/application.ts'
+import { MAX_PODS } from '../plain-check/too-many-pods.ts'
 
 /**
  * Unlike a first installation, the experiments also run CronJobs, and drive autoscalers to their maximum. So an

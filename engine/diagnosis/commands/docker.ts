@@ -5,7 +5,7 @@
  */
 
 import type { Notice } from '../../std/notice.ts'
-import type { DockerMisuse } from '../model/causes/commands.ts'
+import type { DockerMisuse } from '../causes/commands/docker-texts.ts'
 import type { Chain } from '../model/chain.ts'
 import { type Attempt, misuseChain } from './attempt.ts'
 

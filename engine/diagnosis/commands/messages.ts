@@ -4,7 +4,8 @@
  * Parses text from: the shell, kubectl, kustomize, Helm, the container runtime, curl, wget, nslookup, ping and database clients.
  */
 
-import type { DrainObstacle, Misuse } from '../model/causes/commands.ts'
+import type { Misuse } from '../causes/commands/misuse-texts.ts'
+import type { DrainObstacle } from '../causes/commands/obstacles.ts'
 
 /** Errors that say all that there is to know. The first group is the value. */
 const MISUSES: readonly (readonly [Misuse, RegExp])[] = [

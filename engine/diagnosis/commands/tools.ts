@@ -5,7 +5,7 @@
  */
 
 import { listObjects } from '../../etcd/store.ts'
-import type { ToolMisuse } from '../model/causes/commands.ts'
+import type { ToolMisuse } from '../causes/commands/tool-texts.ts'
 import type { Chain } from '../model/chain.ts'
 import { type Attempt, misuseChain } from './attempt.ts'
 

@@ -4,7 +4,8 @@ import { isDeleting, type KubeObject, type ResourceName } from '../../api/object
 import { storeOf, type World } from '../../cluster/world.ts'
 import { lenientStore, listObjects } from '../../etcd/store.ts'
 import { sortedKeys } from '../../std/sorted.ts'
-import { type Chain, followObject, type Inquiry, isFault, type Link } from '../model/chain.ts'
+import { isFault } from '../causes/lookup.ts'
+import { type Chain, followObject, type Inquiry, type Link } from '../model/chain.ts'
 import { referenceTo } from '../model/subject.ts'
 
 export interface Remaining {

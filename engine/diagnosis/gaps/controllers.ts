@@ -10,7 +10,7 @@ import { CLASSES, classNameOf, NGINX_CONTROLLER, OWN_CONTROLLER } from '../../co
 import { getObject } from '../../etcd/store.ts'
 import { jsonAtPath, jsonTextAt } from '../../std/json-value.ts'
 import { type NoticeLog, noticeQuotedIn } from '../../std/notice.ts'
-import type { ControllerRole } from '../model/causes/gaps.ts'
+import type { ControllerRole } from '../causes/gaps/not-modelled.ts'
 import { type Chain, type Evidence, type Link, rootOf } from '../model/chain.ts'
 import { getShows } from '../model/evidence.ts'
 import type { ObjectReference } from '../model/subject.ts'

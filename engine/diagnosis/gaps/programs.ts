@@ -13,8 +13,7 @@ import { latestContainer } from '../../node/runtime/cri.ts'
 import { imageOnDisk } from '../../node/runtime/image-store.ts'
 import { isRefusal, type Notice, noticeQuotedIn, noticeSummary } from '../../std/notice.ts'
 import { containerLogEvidence } from '../lookup/container-log.ts'
-import type { Cause } from '../model/cause.ts'
-import { type Chain, type Link, rootOf } from '../model/chain.ts'
+import type { Link } from '../model/chain.ts'
 import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import type { ObjectReference } from '../model/subject.ts'
 import { lastTerminationOf } from '../readiness/pod-problems.ts'
@@ -90,7 +89,7 @@ export const closedPortGap = (world: World, pod: Pod, port: number): Link | unde
     .map((subject) => standInGap(subject, port) ?? ignoredSettingGap(subject))
     .find((link) => link !== undefined)
 
-function reportedGap(subject: PodContainer): Link | undefined {
+export function reportedGap(subject: PodContainer): Link | undefined {
   const { world, pod, container, status } = subject
   const inLog = status.state?.running ? undefined : noticesOf(subject).findLast(isRefusal)
   const reports = [lastTerminationOf(status)?.message, ...containerWarnings(subject).map(({ message }) => message)]
@@ -105,7 +104,7 @@ function reportedGap(subject: PodContainer): Link | undefined {
 }
 
 /** The stand-in for a product's own image runs as root, whichever user the real image has. The official images do start as root. */
-function imageUserGap(subject: PodContainer): Link | undefined {
+export function imageUserGap(subject: PodContainer): Link | undefined {
   const { world, pod, container } = subject
   const machine = machineOf(world, pod)
   const reference = parseImage(container.image ?? '')
@@ -117,41 +116,4 @@ function imageUserGap(subject: PodContainer): Link | undefined {
     return undefined
   const notice = `kubefold does not model the user of ${container.image}, and takes it to be root`
   return { cause: { type: 'gap-reported', notice, container: container.name }, object: ownerOf(subject), evidence: [] }
-}
-
-/** The causes that are concluded from what the program did. The others follow from the Pod's spec or from other objects. */
-export const CONCLUDED_FROM_BEHAVIOUR: readonly Cause['type'][] = [
-  'container-crashes',
-  'container-has-nothing-to-do',
-  'container-hook-failed',
-  'container-start-failed',
-  'init-container-is-server',
-  'init-container-keeps-running',
-  'probe-command-fails',
-  'probe-command-not-found',
-  'probe-ends-slow-start',
-  'probe-finds-no-listener',
-  'probe-gets-error-status',
-  'probe-path-not-found',
-  'probe-times-out',
-  'probe-wrong-port',
-  'unknown',
-]
-
-/** The settings of Redis that may define further accounts or passwords. */
-const ACCOUNT_SETTINGS = /\b(?:user|aclfile|include)\b/
-
-/** Replaces a root cause that rests on the behaviour of a program which kubefold does not model. */
-export function withProgramGap(subject: PodContainer, chain: Chain): Chain {
-  const { cause } = rootOf(chain)
-  const ofUser = cause.type === 'container-runs-as-root' && imageUserGap(subject)
-  if (ofUser) return [...chain.slice(0, -1), ofUser]
-  if (!CONCLUDED_FROM_BEHAVIOUR.includes(cause.type)) return chain
-  const port = 'port' in cause && 'probe' in cause ? Number(cause.port) : undefined
-  const about = 'isLoginRefused' in cause ? ACCOUNT_SETTINGS : undefined
-  const gap =
-    standInGap(subject, port) ??
-    reportedGap(subject) ??
-    ('probe' in cause ? ignoredSettingGap(subject, about) : undefined)
-  return gap ? [...chain.slice(0, -1), gap] : chain
 }

@@ -6,14 +6,14 @@ import { MIRROR_POD_ANNOTATION } from '../../api/well-known-names.ts'
 import { explainPodScheduling } from '../../cluster/scheduling-explanation.ts'
 import type { World } from '../../cluster/world.ts'
 import { hasOwnNodeName } from '../../kinds/core/pod/pod-state.ts'
+import type { PlacementCause } from '../causes/history/placement.ts'
 import { podSpecField } from '../lookup/pod-origin.ts'
 import { eventShows, fieldShows, latestEventOf } from '../lookup/recorded-events.ts'
-import type { HistoryCause } from '../model/causes/history.ts'
 import type { Chain } from '../model/chain.ts'
 import { describeShows } from '../model/evidence.ts'
 import { referenceTo } from '../model/subject.ts'
 
-function schedulerChoice(world: World, pod: Pod, node: string): HistoryCause {
+function schedulerChoice(world: World, pod: Pod, node: string): PlacementCause {
   const { nodes = [], scorers = [] } = explainPodScheduling(world, pod) ?? {}
   const own = nodes.find(({ name }) => name === node)
   const rivals = nodes.filter(({ name, rejection }) => name !== node && !rejection).sort((a, b) => b.total - a.total)

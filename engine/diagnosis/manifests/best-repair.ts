@@ -1,7 +1,7 @@
 /** Tries the repairs for a flaw, and names the mistake after whose repair the document parses and fits its schema. */
 
 import type { YamlNode } from '../../std/yaml/node.ts'
-import type { LayoutMistake } from '../model/causes/manifests.ts'
+import type { LayoutMistake } from '../causes/manifests/mistakes.ts'
 import type { KnownKinds } from './kinds.ts'
 import { indentOf, isItem, keyOf, type Lines, linesBefore, opensBlock } from './lines.ts'
 import { type Flaw, fieldName, isError, pathOnLine, type Reading, readDocument } from './reading.ts'

@@ -5,7 +5,7 @@ import { splitGroupVersion } from '../../api/schema-table.ts'
 import { apiVersionOf } from '../../apiserver/resources.ts'
 import type { JsonObject } from '../../std/json-value.ts'
 import { isMisspelling, similarName } from '../../std/similar-name.ts'
-import type { FieldMistake, KindMistake } from '../model/causes/manifests.ts'
+import type { FieldMistake, KindMistake } from '../causes/manifests/mistakes.ts'
 import { isBuiltInGroup, isConfigurationGroup } from './groups.ts'
 
 export interface KnownKinds {

@@ -2,7 +2,7 @@
 
 import type { World } from '../../cluster/world.ts'
 import { distinctBy } from '../../std/lists.ts'
-import { type Cause, isTransient } from './cause.ts'
+import type { Cause } from './cause.ts'
 import type { ObjectReference, Subject } from './subject.ts'
 
 /** A command that works on a real cluster too and changes nothing, and the part of its output that shows a cause. */
@@ -44,9 +44,6 @@ export const followObject = (inquiry: Inquiry, object: ObjectReference): readonl
 
 export const explainedBy = (symptom: Link, chains: readonly Chain[]): readonly Chain[] =>
   chains.map((chain) => [symptom, ...chain])
-
-/** False for a chain that ends in something that is only starting or ending. */
-export const isFault = (chain: Chain): boolean => !isTransient(rootOf(chain).cause)
 
 /** False if the chain only says that something was not read from a real cluster. */
 export const isRead = (chain: Chain): boolean => rootOf(chain).cause.type !== 'unread'

@@ -1,7 +1,7 @@
 /** Who sends a request, as a binding would name it. */
 
 import { SERVICE_ACCOUNT } from '../../apiserver/implicit-groups.ts'
-import type { AccessRequest, RbacSubject } from './causes/refusals.ts'
+import type { AccessRequest, RbacSubject } from '../causes/refusals/authorization.ts'
 
 export function requesterOf({ user, userGroups = [] }: Pick<AccessRequest, 'user' | 'userGroups'>): RbacSubject {
   const [, namespace, name] = SERVICE_ACCOUNT.exec(user) ?? []

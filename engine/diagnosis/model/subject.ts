@@ -2,7 +2,7 @@
 
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Notice } from '../../std/notice.ts'
-import type { AccessRequest } from './causes/refusals.ts'
+import type { AccessRequest } from '../causes/refusals/authorization.ts'
 
 export interface ObjectReference {
   /** `deployments.apps` */

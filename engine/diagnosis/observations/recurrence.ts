@@ -1,6 +1,6 @@
 /** Recognises the common forms of a cron schedule. */
 
-import type { Recurrence } from '../model/causes/observations.ts'
+import type { Recurrence } from '../causes/observations/workloads.ts'
 
 const MACROS: ReadonlyMap<string, string> = new Map([
   ['@hourly', '0 * * * *'],

@@ -9,7 +9,7 @@ import { isDefaultStorageClass } from '../../kinds/storage/storageclass/default-
 import { jsonAtPath, jsonListAt, jsonTextAt } from '../../std/json-value.ts'
 import { seconds, timestamp } from '../../std/time.ts'
 import { fieldShows, timeSince } from '../lookup/recorded-events.ts'
-import type { ObservationCause } from '../model/causes/observations.ts'
+import type { Cause } from '../model/cause.ts'
 import type { Link } from '../model/chain.ts'
 import { describeShows, getShows } from '../model/evidence.ts'
 import { controllingWorkload, topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
@@ -26,7 +26,7 @@ import {
 } from './workloads.ts'
 
 const whenFieldIs =
-  (field: readonly string[], value: string | number | boolean, cause: ObservationCause): Observer =>
+  (field: readonly string[], value: string | number | boolean, cause: Cause): Observer =>
   (_, stored, object) =>
     jsonAtPath(stored, ...field) === value
       ? { cause, object, field, evidence: [fieldShows(object, field, String(value))] }

@@ -6,12 +6,12 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { INGRESSES } from '../../controllers/ingress/ingress-class.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { jsonTextAt } from '../../std/json-value.ts'
+import { remarkReasonOf } from '../causes/lookup.ts'
 import { inquiryInto } from '../diagnose.ts'
 import { restartLinks } from '../history/restart.ts'
 import { lenientWorld } from '../lookup/observed.ts'
 import { secondsSince } from '../lookup/recorded-events.ts'
-import type { Cause } from '../model/cause.ts'
-import { type Chain, followObject, type Link, rootOf } from '../model/chain.ts'
+import { type Chain, followObject, rootOf } from '../model/chain.ts'
 import type { ObjectReference } from '../model/subject.ts'
 import { ingressMistakes } from '../observations/route-mistakes.ts'
 import { stateObservations } from '../observations/states.ts'
@@ -32,45 +32,19 @@ export function recentRestartChains(world: World, pod: Pod): readonly Chain[] {
     : []
 }
 
-/** The states in which an object does less than its user may expect. */
-const SURPRISING_STATES: readonly Cause['type'][] = [
-  'observed-claim-awaits-pod',
-  'observed-cordoned',
-  'observed-paused',
-  'observed-runs-overlap',
-  'observed-suspended',
-  'observed-update-held',
-  'observed-zero-replicas',
-]
-
-function isSurprising({ cause }: Link): boolean {
-  if (cause.type === 'observed-autoscaler-limited') return ['TooManyReplicas', 'ScalingDisabled'].includes(cause.reason)
-  // Most DaemonSets are meant to leave out the control plane.
-  if (cause.type === 'observed-node-skipped') return !cause.taint.startsWith('node-role.kubernetes.io/')
-  return SURPRISING_STATES.includes(cause.type)
-}
-
 function stateChains(world: World, stored: KubeObject, object: ObjectReference): readonly Chain[] {
   // What is said of a bound claim or of a workload's autoscaler is no surprise, and takes a search of a whole list.
   if (jsonTextAt(stored, 'status', 'phase') === 'Bound') return []
   return stateObservations(world, stored, object, [autoscaledReplicas])
-    .filter(isSurprising)
+    .filter(({ cause }) => remarkReasonOf(cause) === 'surprising')
     .map((link) => [link])
 }
-
-/** These are problems for a user who asks about the object. A healthy cluster often has them on purpose. */
-const DELIBERATE_FAULTS: readonly Cause['type'][] = [
-  'budget-allows-no-disruption',
-  'budget-selects-no-pod',
-  'budget-without-limit',
-  'daemon-set-matches-no-node',
-]
 
 function deliberateFaultChains(world: World, stored: KubeObject, object: ObjectReference): readonly Chain[] {
   const isIdleDaemonSet = object.kind === 'DaemonSet' && (stored as DaemonSet).status?.desiredNumberScheduled === 0
   if (!isIdleDaemonSet && object.kind !== 'PodDisruptionBudget') return []
-  return followObject(inquiryInto(world, { type: 'object', object }), object).filter((chain) =>
-    DELIBERATE_FAULTS.includes(rootOf(chain).cause.type),
+  return followObject(inquiryInto(world, { type: 'object', object }), object).filter(
+    (chain) => remarkReasonOf(rootOf(chain).cause) === 'deliberate',
   )
 }
 

@@ -4,7 +4,7 @@ import type { Pod } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { configuredConnectionChains } from '../applications/observed-connections.ts'
 import { hiddenFileLinks } from '../applications/observed-log.ts'
-import { CONCLUDED_FROM_BEHAVIOUR } from '../gaps/programs.ts'
+import { isConcludedFromBehaviour } from '../causes/lookup.ts'
 import { lenientWorld, orUnread } from '../lookup/observed.ts'
 import type { Cause } from '../model/cause.ts'
 import { type Chain, type Inquiry, type Link, rootOf, withDistinctRoots } from '../model/chain.ts'
@@ -18,14 +18,14 @@ import { loggedLineLinks, orderedStartLinks, sharedClaimLinks } from './circumst
 
 /** These say how a program fails, and its log or its settings may say why. */
 const INCONCLUSIVE_CAUSES: readonly Cause['type'][] = [
-  ...CONCLUDED_FROM_BEHAVIOUR,
   'container-exec-format',
   'container-interpreter-missing',
   'probe-cannot-connect',
   'probe-not-serving',
 ]
 
-const isInconclusive = (chain: Chain): boolean => INCONCLUSIVE_CAUSES.includes(rootOf(chain).cause.type)
+const isInconclusive = (chain: Chain): boolean =>
+  isConcludedFromBehaviour(rootOf(chain).cause) || INCONCLUSIVE_CAUSES.includes(rootOf(chain).cause.type)
 
 /** The log would add nothing to these. */
 const SELF_EXPLANATORY_CAUSES: readonly Cause['type'][] = ['container-has-nothing-to-do', 'probe-command-not-found']

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { pageIdOf } from '../../../exercises/page-id.ts'
 import { globWithSlashes } from '../../../tests/helpers/glob.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import { CAUSE_TEXTS } from '../text/texts.ts'
+import { CAUSES } from '../causes/catalogue.ts'
 import { LESSON_TITLES } from './lesson-titles.ts'
 
 const LESSONS = join(import.meta.dirname, '../../../lessons')
@@ -21,6 +21,6 @@ test('the titles are those of the lessons (update them with `vitest run lesson-t
 })
 
 test('every cause names a lesson that exists', () => {
-  const named = Object.values(CAUSE_TEXTS).map(({ lesson }) => lesson)
+  const named = Object.values(CAUSES).map(({ lesson }) => lesson)
   expect(named.filter((lesson) => !Object.hasOwn(LESSON_TITLES, lesson))).toEqual([])
 })

@@ -3,8 +3,8 @@
 import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
 import type { World } from '../../cluster/world.ts'
 import { withoutPort } from '../../std/host.ts'
+import { isConcludedFromBehaviour } from '../causes/lookup.ts'
 import { followedSubjects, inquiryInto } from '../diagnose.ts'
-import { CONCLUDED_FROM_BEHAVIOUR } from '../gaps/programs.ts'
 import type { Cause } from '../model/cause.ts'
 import { rootOf } from '../model/chain.ts'
 import type { ObjectReference } from '../model/subject.ts'
@@ -16,7 +16,6 @@ import { ingressRouters, routersOfHost } from '../requests/routing.ts'
 import { distinctChains, type Findings, type Topic } from './findings.ts'
 
 const INCONCLUSIVE_CAUSES: readonly Cause['type'][] = [
-  ...CONCLUDED_FROM_BEHAVIOUR,
   'app-config-invalid',
   'container-command-not-found',
   'gap-in-program',
@@ -45,7 +44,10 @@ function objectsOnRoute(world: World, topic: Topic): readonly ObjectReference[] 
 export function withSuspects<Found extends Findings>(world: World, findings: Found): Found {
   const { topic, chains, observations = [] } = findings
   const inconclusive = chains.filter(
-    (chain) => INCONCLUSIVE_CAUSES.includes(rootOf(chain).cause.type) || !rootOf(chain).object,
+    (chain) =>
+      isConcludedFromBehaviour(rootOf(chain).cause) ||
+      INCONCLUSIVE_CAUSES.includes(rootOf(chain).cause.type) ||
+      !rootOf(chain).object,
   )
   if (chains.length > 0 && inconclusive.length === 0) return findings
   const objects = [

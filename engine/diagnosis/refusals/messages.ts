@@ -6,7 +6,8 @@
 
 import { REFUSAL_PHRASES } from '../../apiserver/admission/refusal-phrases.ts'
 import { unique } from '../../std/lists.ts'
-import type { AccessRequest, LimitViolation, QuotaExcess } from '../model/causes/refusals.ts'
+import type { LimitViolation, QuotaExcess } from '../causes/refusals/admission.ts'
+import type { AccessRequest } from '../causes/refusals/authorization.ts'
 import { type FieldError, parseFieldErrors } from './field-messages.ts'
 
 export type Refusal =

@@ -8,10 +8,11 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects, type Store } from '../../etcd/store.ts'
 import { isList, isMap, jsonAtPath, jsonMapAt } from '../../std/json-value.ts'
 import { parseQuantity } from '../../std/quantity.ts'
+import type { ConflictCause } from '../causes/refusals/conflicts.ts'
+import type { ValidationCause } from '../causes/refusals/validation.ts'
 import { liveDifferences } from '../lookup/live-differences.ts'
 import { isBuiltInGroup } from '../manifests/groups.ts'
 import { readKind } from '../manifests/kinds.ts'
-import type { ValidationCause } from '../model/causes/refusals.ts'
 import type { Evidence, Link } from '../model/chain.ts'
 import { getShows, kubectlShows } from '../model/evidence.ts'
 import { type ObjectReference, type RefusalSubject, referenceTo } from '../model/subject.ts'
@@ -213,7 +214,7 @@ export function clashLink(
   const object = served && referenceOfKind(served, namespaceOfRefusal(subject), name)
   const stored = object && storedObject(store, object)
   const kind = served?.kind ?? resource
-  const cause: ValidationCause =
+  const cause: ConflictCause =
     clash === 'exists'
       ? { type: 'already-exists', kind, name, isTerminating: stored !== undefined && isDeleting(stored) }
       : { type: 'stale-resource-version', kind, name }

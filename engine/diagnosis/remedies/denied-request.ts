@@ -1,6 +1,6 @@
 /** Finds the request that RBAC has denied in a chain. */
 
-import type { AccessRequest } from '../model/causes/refusals.ts'
+import type { AccessRequest } from '../causes/refusals/authorization.ts'
 import type { Chain } from '../model/chain.ts'
 
 export const deniedRequestIn = (chain: Chain): AccessRequest | undefined =>

@@ -1,4 +1,4 @@
-/** A proposal is a list of steps that may cure a cause. Each area of causes has a table of the functions that make them. */
+/** A proposal is a list of steps that may cure a cause. The `remedies` of a cause make them with the functions of this file. */
 
 import type { KubeObject } from '../../api/object.ts'
 import type { FieldPath } from '../../api/pod-template.ts'
@@ -29,14 +29,6 @@ export interface Problem<Root extends Cause = Cause> extends Pick<Link, 'object'
   readonly world: World
   readonly chain: Chain
   readonly cause: Root
-}
-
-/**
- * For each type of root cause, its proposals, with the most likely and the least invasive first. A proposal may be a guess, because it
- * is tried. It need not consider immutable fields, or Pods that keep an old template: the trial adds the steps for those.
- */
-export type Proposers = {
-  readonly [Type in Cause['type']]?: (problem: Problem<Cause & { readonly type: Type }>) => readonly Proposal[]
 }
 
 /** The object in which the root cause lies. */

@@ -7,9 +7,10 @@
 
 import type { FieldPath } from '../../api/pod-template.ts'
 import type { World } from '../../cluster/world.ts'
+import { isFault } from '../causes/lookup.ts'
 import { diagnose } from '../diagnose.ts'
 import type { Cause } from '../model/cause.ts'
-import { type Chain, isFault, rootOf } from '../model/chain.ts'
+import { type Chain, rootOf } from '../model/chain.ts'
 import type { ObjectReference, Subject } from '../model/subject.ts'
 import { denialsIn } from '../requests/policies/side-effects.ts'
 import { STAGES, stageOf } from '../survey/stages.ts'

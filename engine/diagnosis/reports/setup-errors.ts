@@ -4,8 +4,8 @@
  * Parses text from: the kubelet's volume manager, mount.nfs, container runtimes and CNI plugins.
  */
 
-import type { MountProblem } from '../model/causes/storage.ts'
-import type { SandboxProblem } from '../model/causes/workloads.ts'
+import type { MountProblem } from '../causes/storage/pod-volumes.ts'
+import type { SandboxProblem } from '../causes/workloads/observed-pods.ts'
 
 export interface SetupError<Problem> {
   readonly problem: Problem

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { cluster } from '../../index.ts'
+import { isFault } from '../causes/lookup.ts'
 import { diagnose } from '../diagnose.ts'
-import { isFault, rootOf } from '../model/chain.ts'
+import { rootOf } from '../model/chain.ts'
 
 test('a Service whose rules are still being written has no fault', () => {
   const k = cluster()

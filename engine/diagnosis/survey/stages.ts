@@ -5,7 +5,7 @@ import type { ContainerStatus, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { conditionOf, isPodReady } from '../../kinds/core/pod/pod-state.ts'
-import type { Cause } from '../model/cause.ts'
+import { definitionOf } from '../causes/lookup.ts'
 import type { Chain } from '../model/chain.ts'
 
 /** A problem of an earlier stage can cause or hide one of a later stage. */
@@ -53,18 +53,6 @@ function stageOfPod(pod: Pod): Stage | undefined {
   return STAGES.find((stage) => stages.includes(stage))
 }
 
-/** Causes whose stage the state of a Pod does not tell. */
-const STAGE_OF_CAUSE: Partial<Readonly<Record<Cause['type'], Stage>>> = {
-  // The Job neither completes nor fails, so no further Pod is created.
-  'job-held-by-sidecar': 'pod-creation',
-  'dns-server-unreachable': 'dns',
-  'corefile-does-not-answer': 'dns',
-  'headless-service-missing': 'dns',
-  'app-variable-overridden': 'work',
-  'app-independent-servers': 'work',
-  'app-data-outside-volume': 'other',
-}
-
 /**
  * The stage of the last Pod in the chain that is stuck.
  * @param ofSubject The stage if there is no such Pod.
@@ -75,6 +63,6 @@ export function stageOf(world: World, chain: Chain, ofSubject: Stage): Stage {
       object?.resource === 'pods' && getObject(world.server.store, 'pods', keyFor(object.namespace, object.name))
     return (pod && stageOfPod(pod)) || []
   })
-  const ofCause = chain.map(({ cause }) => STAGE_OF_CAUSE[cause.type]).findLast((stage) => stage !== undefined)
+  const ofCause = chain.map(({ cause }) => definitionOf(cause).stage).findLast((stage) => stage !== undefined)
   return ofCause ?? ofPods.at(-1) ?? ofSubject
 }

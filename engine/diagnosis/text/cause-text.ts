@@ -1,7 +1,5 @@
 /** How a cause is put into words. Names, values and commands stand between backticks, and are only ever shown as text. */
 
-import type { Cause } from '../model/cause.ts'
-import type { Link } from '../model/chain.ts'
 import type { ObjectReference } from '../model/subject.ts'
 
 export type Language = 'en' | 'zh-cn'
@@ -11,20 +9,6 @@ export interface Wording {
   readonly statement: string
   /** What to change. It has not been tried, so it is shown as a suggestion. A link that is only a symptom has none. */
   readonly fix?: string
-}
-
-export type CauseText<Described extends Cause> = Readonly<
-  Record<Language, (cause: Described, link: Link<Described>) => Wording>
-> & {
-  /** The page id of the lesson that teaches it, such as `networking/services`. */
-  readonly lesson: string
-  /** A lesson that fits this case better, if there is one. */
-  readonly lessonFor?: (cause: Described) => string | undefined
-}
-
-/** The texts of a group of causes, by type. */
-export type CauseTexts<Group extends Cause> = {
-  readonly [Type in Group['type']]: CauseText<Extract<Group, { readonly type: Type }>>
 }
 
 const MAX_CODE_LENGTH = 200

@@ -26,13 +26,13 @@ test.each([
 ])('%s may remove several objects: %s', (command, expected) => expect(SWEEPING.test(command)).toBe(expected))
 
 test('no written advice has a command that may remove several objects', () =>
-  expect(linesIn('.', '../../check/findings').filter((line) => SWEEPING.test(line))).toEqual([]))
+  expect(linesIn('.', '../causes', '../../check/findings').filter((line) => SWEEPING.test(line))).toEqual([]))
 
 test('advice with a command that deletes says what is lost', () => {
   const deletes = /kubectl delete \w|deletionOf\(|helm uninstall|unblockingCommand\(|\$\{command\.(?:en|zh)\}/
   // An APIService keeps no data, and a release that is uninstalled has only its history left.
   const saysLoss = /lost|丢失|POD_FILES_LOST|delete apiservice|remove the history|删除历史记录/
-  const advice = linesIn('.').filter((line) => /^\s*(?:fix|en|zh)\w*: /.test(line) && deletes.test(line))
+  const advice = linesIn('.', '../causes').filter((line) => /^\s*(?:fix|en|zh)\w*: /.test(line) && deletes.test(line))
   expect(advice.length).toBeGreaterThan(10)
   expect(advice.filter((line) => !saysLoss.test(line))).toEqual([])
 })

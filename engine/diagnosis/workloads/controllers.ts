@@ -9,20 +9,14 @@ import { ifRead } from '../../etcd/coverage.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { conditionOf, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
+import { isFault } from '../causes/lookup.ts'
+import type { ControllerCause, OfWorkload } from '../causes/workloads/controllers.ts'
 import { clusterNodes } from '../lookup/cluster-state.ts'
 import { orUnread } from '../lookup/observed.ts'
 import { beginningOfRefusals, isPassingError } from '../lookup/passing-errors.ts'
 import { latestEventOf, secondsSince } from '../lookup/recorded-events.ts'
-import type { ControllerCause } from '../model/causes/workloads.ts'
-import {
-  type Chain,
-  explainedBy,
-  followObject,
-  type Inquiry,
-  isFault,
-  type Link,
-  withDistinctRoots,
-} from '../model/chain.ts'
+import type { Cause } from '../model/cause.ts'
+import { type Chain, explainedBy, followObject, type Inquiry, type Link, withDistinctRoots } from '../model/chain.ts'
 import { describeShows, getShows } from '../model/evidence.ts'
 import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import { stoppedComponentChains } from '../nodes/control-plane.ts'
@@ -35,7 +29,7 @@ import { warningsOf } from './pods/pod-container.ts'
 import { repeatedEvictionChains } from './repeated-evictions.ts'
 import { surgeChains } from './surge.ts'
 
-export const workloadLink = (cause: ControllerCause, shows = cause.workload.name): Link => ({
+export const workloadLink = (cause: Cause & OfWorkload, shows = cause.workload.name): Link => ({
   cause,
   object: cause.workload,
   evidence: [getShows(cause.workload, [], shows)],

@@ -5,7 +5,8 @@ import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { lenientStore, objectsByIndex } from '../../etcd/store.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
-import { type Chain, type Inquiry, isFault } from '../model/chain.ts'
+import { isFault } from '../causes/lookup.ts'
+import type { Chain, Inquiry } from '../model/chain.ts'
 import { chainsOfPods } from './controllers.ts'
 
 /** The Pods of every revision and of every run. */

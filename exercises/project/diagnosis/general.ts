@@ -1,8 +1,10 @@
 /** Asks the engine's diagnosis, which knows nothing of the shop, and puts its answers into the result of a trial. */
+
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'
+import { isTransient } from '../../../engine/diagnosis/causes/lookup.ts'
 import { diagnose } from '../../../engine/diagnosis/diagnose.ts'
-import { type Cause, isTransient } from '../../../engine/diagnosis/model/cause.ts'
+import type { Cause } from '../../../engine/diagnosis/model/cause.ts'
 import { type Link, rootOf } from '../../../engine/diagnosis/model/chain.ts'
 import { referenceTo, type Subject } from '../../../engine/diagnosis/model/subject.ts'
 import { wordingOf } from '../../../engine/diagnosis/text/texts.ts'

@@ -5,7 +5,7 @@
 
 import { appContainersFirst } from '../../../api/pod-template.ts'
 import type { Service, ServicePort } from '../../../api/types.generated.ts'
-import type { PodPort } from '../../../diagnosis/model/causes/requests.ts'
+import type { PodPort } from '../../../diagnosis/causes/requests/network-policies.ts'
 import type { EndDecision } from '../../../diagnosis/requests/policies/denials.ts'
 import { addressEdge } from '../../../links/addresses/hosts.ts'
 import { missingPartsOf, servicePortsFor, targetPortAmong } from '../../../links/resolve.ts'

@@ -8,7 +8,7 @@ import type { LabelSelector } from '../../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../api/types.generated.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../api/well-known-names.ts'
 import { DNS_PORT } from '../../../cluster/traffic/routes/dns-answers.ts'
-import type { PodPort } from '../../../diagnosis/model/causes/requests.ts'
+import type { PodPort } from '../../../diagnosis/causes/requests/network-policies.ts'
 import { DNS_POD_LABELS } from '../../../diagnosis/requests/policies/addition.ts'
 import {
   ANY_POD_ADDRESS,

@@ -4,7 +4,7 @@ import { type ContainerWithPath, containersOf } from '../../../api/pod-template.
 import type { Container, ContainerStatus } from '../../../api/types.generated.ts'
 import type { World } from '../../../cluster/world.ts'
 import type { Cause } from '../../../diagnosis/model/cause.ts'
-import { type Chain, isFault, rootOf } from '../../../diagnosis/model/chain.ts'
+import { type Chain, rootOf } from '../../../diagnosis/model/chain.ts'
 import { workloadReference } from '../../../diagnosis/model/pod-owner.ts'
 import { referenceTo, type Subject } from '../../../diagnosis/model/subject.ts'
 import { diagnosisPart } from '../../../diagnosis/part.ts'
@@ -133,7 +133,7 @@ function chainOfFailure(
     subjects.push({ type: 'history', pod: workloadReference(pod), question: 'restarted' })
   return subjects
     .flatMap((subject) => diagnosisPart().diagnose(world, subject))
-    .find((chain) => isFault(chain) && !NO_EXPLANATION.includes(rootOf(chain).cause.type))
+    .find((chain) => diagnosisPart().isFault(chain) && !NO_EXPLANATION.includes(rootOf(chain).cause.type))
 }
 
 /** These say what a Pod or a Job waits for. That it waits in vain is at most a guess. */

@@ -1,11 +1,13 @@
 /** Reads the diagnosis of a denied connection for a finding, and writes its fix with the rule or the policy on one line. */
+
 import type { PolicyType } from '../../../api/types.generated.ts'
-import type { NetworkPolicyCause, PolicyAddition } from '../../../diagnosis/model/causes/requests.ts'
+import type { CauseDefinition } from '../../../diagnosis/causes/definition.ts'
+import type { NetworkPolicyCause, PolicyAddition } from '../../../diagnosis/causes/requests/network-policies.ts'
+import { NETWORK_POLICY_CAUSES } from '../../../diagnosis/causes/requests/network-policies.ts'
 import { type Chain, type Link, rootOf } from '../../../diagnosis/model/chain.ts'
 import type { PolicyEnd } from '../../../diagnosis/requests/policies/denials.ts'
 import { type SideEffect, sideEffectOfAdditions } from '../../../diagnosis/requests/policies/side-effects.ts'
-import type { CauseText, Wording } from '../../../diagnosis/text/cause-text.ts'
-import { NETWORK_POLICY_TEXTS } from '../../../diagnosis/text/requests/network-policies.ts'
+import type { Wording } from '../../../diagnosis/text/cause-text.ts'
 import { flowYaml } from '../../../std/flow-yaml.ts'
 
 /** The NetworkPolicies that isolate one end of a connection, none of which allows it. */
@@ -45,7 +47,7 @@ const additionOf = ({ root: { cause } }: BlockingPolicies): PolicyAddition | und
   'admission' in cause ? cause.admission?.addition : undefined
 
 const wordingOfRoot = ({ root }: BlockingPolicies): Wording =>
-  (NETWORK_POLICY_TEXTS[root.cause.type] as CauseText<NetworkPolicyCause>).en(root.cause, root)
+  (NETWORK_POLICY_CAUSES[root.cause.type] as CauseDefinition<NetworkPolicyCause>).en(root.cause, root)
 
 /** A sentence about the rule that nearly allows the connection, if there is one. */
 export const nearMissDetails = (blocking: BlockingPolicies): readonly string[] =>

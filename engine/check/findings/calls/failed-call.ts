@@ -2,7 +2,7 @@
  * The data of a call that fails: the address, the setting that names it, and the reason. The lints about addresses and the rules
  * `not-ready` and `connection-closed` report it. Objects are given by their titles, such as `Service shop/db`.
  */
-import type { PodPort } from '../../../diagnosis/model/causes/requests.ts'
+import type { PodPort } from '../../../diagnosis/causes/requests/network-policies.ts'
 import type { Finding } from '../../model/findings/finding.ts'
 import type { BlockingPolicies } from './blocking-policies.ts'
 

@@ -5,9 +5,9 @@
 
 import { amountOf } from '../../../api/quantity-units.ts'
 import type { Container } from '../../../api/types.generated.ts'
+import { lowMemoryLimitFix } from '../../../diagnosis/causes/workloads/start-failures.ts'
 import { statusesOf } from '../../../diagnosis/readiness/pod-problems.ts'
 import { withoutCodeMarks } from '../../../diagnosis/text/cause-text.ts'
-import { lowMemoryLimitFix } from '../../../diagnosis/text/workloads/start-failures.ts'
 import { serverImageOf } from '../../../images/registry/server-image.ts'
 import { startupMebibytes } from '../../../images/startup-memory.ts'
 import { isBelowRuntimeMemory } from '../../../node/kubelet/cm/runtime-memory.ts'

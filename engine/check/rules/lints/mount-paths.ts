@@ -2,9 +2,9 @@
 
 import { allContainers } from '../../../api/pod-template.ts'
 import type { Container, Pod, VolumeMount } from '../../../api/types.generated.ts'
+import { refusedMountText } from '../../../diagnosis/causes/workloads/start-failures.ts'
 import { lastTerminationOf, statusesOf } from '../../../diagnosis/readiness/pod-problems.ts'
 import { withoutCodeMarks } from '../../../diagnosis/text/cause-text.ts'
-import { refusedMountText } from '../../../diagnosis/text/workloads/start-failures.ts'
 import { findRefusedMount } from '../../../node/kubelet/kuberuntime/mount-points.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
 import { filesOfVolume } from './volumes.ts'

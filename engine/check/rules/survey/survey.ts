@@ -3,6 +3,8 @@
  * or else may become a finding of its own.
  */
 
+import type { Reporting } from '../../../diagnosis/causes/definition.ts'
+import { reportingOf } from '../../../diagnosis/causes/lookup.ts'
 import { diagnose } from '../../../diagnosis/diagnose.ts'
 import { type Chain, rootOf } from '../../../diagnosis/model/chain.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
@@ -27,7 +29,6 @@ import type { Assumption } from '../../model/objects/assumption.ts'
 import { locationIn, namespaceOf, titleOf } from '../../model/objects/identity.ts'
 import { referencesOf } from '../../model/objects/references.ts'
 import { isEnabled, lintNamed } from '../lints/lints.ts'
-import { type Reporting, reportingOf } from './reporting.ts'
 
 type Options = Installation['options']
 

@@ -13,7 +13,7 @@ import { DNS_PORT } from '../../../cluster/traffic/routes/dns-answers.ts'
 import { ASSUMED_ADDRESS } from '../../../cluster/traffic/routes/host-names.ts'
 import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { PodPort, PolicyAddition } from '../../model/causes/requests.ts'
+import type { PodPort, PolicyAddition } from '../../causes/requests/network-policies.ts'
 import { withoutGeneratedLabels } from '../label-near-miss.ts'
 import { type EndDecision, type PolicyEnd, peerOf } from './denials.ts'
 

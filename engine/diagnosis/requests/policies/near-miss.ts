@@ -13,7 +13,7 @@ import type {
 import { allowingRuleIndex, type NewConnection } from '../../../node/network/network-policy.ts'
 import type { Packet } from '../../../node/network/packet.ts'
 import { getOwn } from '../../../std/own.ts'
-import type { PodPort } from '../../model/causes/requests.ts'
+import type { PodPort } from '../../causes/requests/network-policies.ts'
 import type { Chain, Link } from '../../model/chain.ts'
 import { describeShows, getShows } from '../../model/evidence.ts'
 import { workloadReference } from '../../model/pod-owner.ts'

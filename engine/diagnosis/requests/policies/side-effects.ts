@@ -10,7 +10,7 @@ import { evaluatePolicies, selectsPod } from '../../../node/network/network-poli
 import type { Packet } from '../../../node/network/packet.ts'
 import { jsonEquals } from '../../../std/json-value.ts'
 import { distinctBy } from '../../../std/lists.ts'
-import type { BlockedConnectionCause, PodPort, PolicyAddition } from '../../model/causes/requests.ts'
+import type { BlockedConnectionCause, PodPort, PolicyAddition } from '../../causes/requests/network-policies.ts'
 import type { Chain } from '../../model/chain.ts'
 import type { ObjectReference } from '../../model/subject.ts'
 import { isClusterDns } from './addition.ts'

@@ -12,8 +12,9 @@ import { SHELL, writtenCommand } from '../../../links/values/shell.ts'
 import { holderOfNodePort } from '../../../node/kubelet/network/host-sockets.ts'
 import { imageOnDisk } from '../../../node/runtime/image-store.ts'
 import { similarName } from '../../../std/similar-name.ts'
+import type { ContainerExitCause } from '../../causes/workloads/container-exits.ts'
+import type { ContainerStartCause } from '../../causes/workloads/container-starts.ts'
 import { fieldShows } from '../../lookup/recorded-events.ts'
-import type { ContainerCause } from '../../model/causes/workloads.ts'
 import type { Link } from '../../model/chain.ts'
 import { fieldInWorkload, workloadReference } from '../../model/pod-owner.ts'
 import { lastTerminationOf } from '../../readiness/pod-problems.ts'
@@ -43,7 +44,7 @@ function commandsInImage({ world, pod, container }: PodContainer): readonly stri
   return [...(content.executables ?? []).map(({ path }) => path.split('/').at(-1)!), ...installedCommands(content)]
 }
 
-export function execCause(subject: PodContainer, { type, executable }: ExecFailure): ContainerCause {
+export function execCause(subject: PodContainer, { type, executable }: ExecFailure): ContainerStartCause {
   const { name: container, image = '' } = subject.container
   if (type === 'not-modelled') return { type: 'container-command-not-modelled', container, executable }
   if (type === 'not-executable') return { type: 'container-command-not-executable', container, executable }
@@ -113,7 +114,7 @@ function skipsEntrypoint(subject: PodContainer): boolean {
   return handsOver === true && started !== undefined && servers.includes(baseName(started))
 }
 
-function nodePortCause({ world, pod, container }: PodContainer, port: number): ContainerCause | undefined {
+function nodePortCause({ world, pod, container }: PodContainer, port: number): ContainerExitCause | undefined {
   const machine = pod.spec.hostNetwork ? machineOf(world, pod) : undefined
   const found = machine && holderOfNodePort(machine, port, uidOnMachine(pod))
   if (!found) return undefined

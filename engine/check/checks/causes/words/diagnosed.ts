@@ -2,7 +2,7 @@
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { World } from '../../../../cluster/world.ts'
-import { type Chain, isFault, type Link, rootOf } from '../../../../diagnosis/model/chain.ts'
+import { type Chain, type Link, rootOf } from '../../../../diagnosis/model/chain.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import type { ObjectReference, Subject } from '../../../../diagnosis/model/subject.ts'
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
@@ -63,7 +63,7 @@ const isActionable = ({ cause: { type }, object }: Link): boolean =>
 export const lastingChains = (world: World, subject: Subject): readonly Chain[] =>
   diagnosisPart()
     .diagnose(world, subject)
-    .filter((chain) => isFault(chain) && isActionable(rootOf(chain)))
+    .filter((chain) => diagnosisPart().isFault(chain) && isActionable(rootOf(chain)))
 
 const MAX_DIAGNOSED = 10
 

@@ -2,9 +2,9 @@
 
 import type { Event, Pod } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
+import type { MountProblem } from '../../../causes/storage/pod-volumes.ts'
 import { beginningOfStart, isPassingError } from '../../../lookup/passing-errors.ts'
 import { eventShows, latestEventOf, secondsSince } from '../../../lookup/recorded-events.ts'
-import type { MountProblem } from '../../../model/causes/storage.ts'
 import type { Link } from '../../../model/chain.ts'
 import { fieldInWorkload } from '../../../model/pod-owner.ts'
 import { isMountTimeout, parseFailedVolume, parseMountError, parseSandboxError } from '../../../reports/setup-errors.ts'

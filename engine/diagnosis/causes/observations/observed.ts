@@ -1,0 +1,33 @@
+/** A short way to define an observation. Each is about one object, and has a statement and a fix in both languages. */
+
+import type { Cause } from '../../model/cause.ts'
+import type { Link } from '../../model/chain.ts'
+import { kubectlArguments } from '../../model/evidence.ts'
+import { fullCode, type Language, named } from '../../text/cause-text.ts'
+import { placeOf } from '../../text/places.ts'
+import type { CauseDefinition } from '../definition.ts'
+
+export type Sentences = readonly [statement: string, fix: string]
+
+interface Names {
+  /** ``Deployment `web` `` */
+  readonly it: string
+  readonly field: string
+  /** A kubectl command for the object. */
+  readonly kubectl: (verb: string, flags?: string) => string
+}
+
+export function observed<Described extends Cause>(
+  lesson: string,
+  write: (names: Names, cause: Described) => Readonly<Record<Language, Sentences>>,
+): CauseDefinition<Described> {
+  const inLanguage =
+    (language: Language) =>
+    (cause: Described, { object, field = [] }: Link) => {
+      const kubectl = (verb: string, flags = '') =>
+        fullCode(`kubectl ${verb} ${kubectlArguments(object!).join(' ')} ${flags}`.trim())
+      const [statement, fix] = write({ it: named(object!), field: placeOf({ field }), kubectl }, cause)[language]
+      return { statement, fix }
+    }
+  return { lesson, en: inLanguage('en'), 'zh-cn': inLanguage('zh-cn') }
+}
