@@ -21,9 +21,10 @@ import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { mayNoticeHang } from '../../node/kubelet/prober/exec-tcp-grpc.ts'
 import { unique } from '../../std/lists.ts'
 import { type Millis, seconds } from '../../std/time.ts'
+import type { EarlyShutdown, SidecarOrder } from '../causes/outages/lifecycle.ts'
+import type { KilledByProbe } from '../causes/outages/probes.ts'
 import { eventsAbout } from '../lookup/cluster-state.ts'
 import { probeKillIn } from '../reports/event-messages.ts'
-import type { EarlyShutdown, KilledByProbe, SidecarOrder } from './causes.ts'
 import { atWorkload, type Moment, type OutageCause, type WorkloadOutage } from './outage.ts'
 
 interface ContainerInfo extends ContainerWithPath {

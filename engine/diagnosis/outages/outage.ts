@@ -4,9 +4,10 @@ import type { FieldPath } from '../../api/pod-template.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
+import type { AnyOutageCause, DisruptionCause } from '../causes/outages/catalogue.ts'
+import type { DomainType } from '../causes/outages/domains.ts'
 import type { KnownWorkload } from '../lookup/stored-workload.ts'
 import type { ObjectReference } from '../model/subject.ts'
-import type { DisruptionCause, DomainType } from './causes.ts'
 
 /** The cluster at one instant, and the Pods that the workload has in it. */
 export interface Moment {
@@ -42,6 +43,12 @@ export interface OutageCause<Cause = DisruptionCause> {
   readonly object: ObjectReference
   /** It need not exist yet. It is empty if no single field of the object is responsible. */
   readonly field: FieldPath
+}
+
+/** The cause of an incident with traffic. */
+export interface IncidentCause extends OutageCause<AnyOutageCause> {
+  /** The title of the workload or Service at which the failure begins. `object` may be another, such as its autoscaler. */
+  readonly subject: string
 }
 
 type Location = Omit<OutageCause, 'cause'>

@@ -4,6 +4,8 @@ import type { FieldPath } from '../../api/pod-template.ts'
 import { AUTOSCALERS } from '../../api/scale-target.ts'
 import type { Node, Pod, PodAffinityTerm, PodSpec } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
+import { type DomainType, TOPOLOGY_KEY_OF_DOMAIN } from '../causes/outages/domains.ts'
+import type { Confinement, SingleReplica } from '../causes/outages/replicas.ts'
 import {
   clusterNodes,
   eligibleNodes,
@@ -14,7 +16,6 @@ import {
 } from '../lookup/cluster-state.ts'
 import { autoscalerOf, desiredReplicas, type KnownWorkload, storedWorkloadOf } from '../lookup/stored-workload.ts'
 import { referenceTo } from '../model/subject.ts'
-import { type Confinement, type DomainType, type SingleReplica, TOPOLOGY_KEY_OF_DOMAIN } from './causes.ts'
 import { atPodSpec, atWorkload, type Domain, type Moment, type OutageCause, type WorkloadOutage } from './outage.ts'
 
 const nodeNameOf = ({ spec }: Pod): string => spec.nodeName ?? ''

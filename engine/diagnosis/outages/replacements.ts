@@ -6,6 +6,14 @@ import type { Pod } from '../../api/types.generated.ts'
 import { explainPodScheduling } from '../../cluster/scheduling-explanation.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { conditionOf, isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import type { StallCause } from '../causes/outages/catalogue.ts'
+import type {
+  ExclusiveVolume,
+  QuotaExceeded,
+  SchedulingObstacle,
+  WebhookUnavailable,
+} from '../causes/outages/replacements.ts'
+import type { MaxUnavailable } from '../causes/outages/strategies.ts'
 import { clusterNodes, eventsAbout, isExclusive, mountedClaimsOf } from '../lookup/cluster-state.ts'
 import { desiredReplicas, storedWorkloadOf } from '../lookup/stored-workload.ts'
 import { configuredWebhooks } from '../refusals/webhooks.ts'
@@ -18,14 +26,6 @@ import {
   type Symptom,
 } from '../reports/symptoms.ts'
 import { filterLinks } from '../scheduling/filters.ts'
-import type {
-  ExclusiveVolume,
-  MaxUnavailable,
-  QuotaExceeded,
-  SchedulingObstacle,
-  StallCause,
-  WebhookUnavailable,
-} from './causes.ts'
 import { probeKillCause } from './containers.ts'
 import { atPodSpec, atWorkload, type OutageCause, type WorkloadOutage } from './outage.ts'
 import { maxUnavailableOf } from './rollout.ts'

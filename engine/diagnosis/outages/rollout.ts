@@ -3,8 +3,10 @@
 import type { World } from '../../cluster/world.ts'
 import { maxUnavailable } from '../../controllers/deployment/deployment.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
+import type { RolloutCause } from '../causes/outages/catalogue.ts'
+import type { ReplicasReset } from '../causes/outages/scaling.ts'
+import type { MaxUnavailable } from '../causes/outages/strategies.ts'
 import { autoscalerOf, desiredReplicas, type KnownWorkload, storedWorkloadOf } from '../lookup/stored-workload.ts'
-import type { MaxUnavailable, ReplicasReset, RolloutCause } from './causes.ts'
 import { atWorkload, type OutageCause, type WorkloadOutage } from './outage.ts'
 import { acceptsDowntime, isRecreated, mountsExclusiveVolume, singleReplicaCause } from './placement.ts'
 

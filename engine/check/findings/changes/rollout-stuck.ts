@@ -1,6 +1,6 @@
 /** The rule `rollout-stuck`. */
 
-import type { StallCause } from '../../../diagnosis/outages/causes.ts'
+import type { StallCause } from '../../../diagnosis/causes/outages/catalogue.ts'
 import { unseen, WHICH_NODES, withEvidence } from '../doubts.ts'
 import type { FindingText, Rule } from '../rule.ts'
 import { type DisruptionText, describeDisruptionCause } from '../scenarios/disruption-cause.ts'

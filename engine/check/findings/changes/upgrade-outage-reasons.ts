@@ -1,8 +1,8 @@
 /** The reasons why a Service, a route or a workload is unavailable during a change, and their text. */
 
+import type { RolloutCause } from '../../../diagnosis/causes/outages/catalogue.ts'
+import { maxUnavailableText } from '../../../diagnosis/causes/outages/strategies.ts'
 import type { AddressCause } from '../../../diagnosis/outages/addresses.ts'
-import type { RolloutCause } from '../../../diagnosis/outages/causes.ts'
-import { maxUnavailableText } from '../../../diagnosis/outages/text/redundancy.ts'
 import type { OptionalDoubt } from '../../model/findings/doubt.ts'
 import type { Severity } from '../../model/findings/finding.ts'
 import { unseen, withEvidence } from '../doubts.ts'

@@ -4,6 +4,7 @@ import { keyFor } from '../../../api/object.ts'
 import type { ConditionView } from '../../../conditions/expression.ts'
 import { describeMismatch, type NameMismatch } from '../../../conditions/problems/name-mismatch.ts'
 import { checkProblemText } from '../../../conditions/problems/problem-text.ts'
+import { publicTypeOf } from '../../../diagnosis/causes/outages/catalogue.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import { counted } from '../../../std/plural.ts'
 import type { Millis } from '../../../std/time.ts'
@@ -126,7 +127,7 @@ function causeLine({ type, isLikely, place, sentence }: LocatedCause): string {
 }
 
 export const rootCauseOfRun = ({ type, object, field }: RunCause): NamedCause =>
-  namedCause(type, object && `${object.kind} ${keyFor(object.namespace, object.name)}`, field)
+  namedCause(publicTypeOf(type), object && `${object.kind} ${keyFor(object.namespace, object.name)}`, field)
 
 function remarkLines({
   purpose,

@@ -1,6 +1,6 @@
 /** The "How it spread" section of a broken Check with traffic. Each of its lines is one stage of the incident. */
 
-import type { IncidentCause } from '../../../diagnosis/outages/traffic/causes.ts'
+import type { IncidentCause } from '../../../diagnosis/outages/outage.ts'
 import {
   isOnlyThrottled,
   type RequestStage,

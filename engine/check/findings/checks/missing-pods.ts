@@ -1,5 +1,6 @@
 /** The wording for why a workload lost Pods, or did not get new ones, while requests failed. */
-import type { AutoscalerLimit, CreationRejected, PodTermination } from '../../../diagnosis/outages/traffic/stages.ts'
+import type { AutoscalerLimit } from '../../../diagnosis/causes/outages/scaling.ts'
+import type { CreationRejected, PodTermination } from '../../../diagnosis/outages/traffic/stages.ts'
 import { counted } from '../../../std/plural.ts'
 import { joinWords } from '../../../std/sentences.ts'
 import { durationText } from '../../model/runs/simulated-time.ts'

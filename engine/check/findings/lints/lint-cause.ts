@@ -1,5 +1,5 @@
 /** The causes of the findings of lints. Their text is in the entry of each lint, in `rules/lints/`. */
-import type { StallCause } from '../../../diagnosis/outages/causes.ts'
+import type { StallCause } from '../../../diagnosis/causes/outages/catalogue.ts'
 import type { Finding } from '../../model/findings/finding.ts'
 import type { FailedCallCause } from '../calls/failed-call.ts'
 

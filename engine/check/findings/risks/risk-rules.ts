@@ -1,10 +1,14 @@
 /** The rules of `kubefold risks`: one for each kind of cause. Users keep their names in ignores and baselines, so never rename one. */
+import { lintsOfOutageRisk } from '../../../diagnosis/causes/outages/catalogue.ts'
 import { getOwn } from '../../../std/own.ts'
 import { riskRuleName } from '../../model/findings/risk-rule.ts'
 import type { RuleDocumentation } from '../rule.ts'
 
 interface RiskKind extends Pick<RuleDocumentation, 'description' | 'why' | 'fix'> {
-  /** The lints that warn of it. What accepts one of them accepts the risk too. */
+  /**
+   * The lints that warn of it. What accepts one of them accepts the risk too. If the risk is a cause of an outage, the
+   * definition of that cause names them instead (`engine/diagnosis/causes/outages/`).
+   */
   readonly lints?: readonly string[]
 }
 
@@ -13,19 +17,16 @@ const RISK_KINDS: Readonly<Record<string, RiskKind>> = {
     description: 'A workload has a single replica.',
     why: 'It is down whenever its Pod is evicted, replaced or lost.',
     fix: 'Run two replicas, with a PodDisruptionBudget and spreading. A database needs a standby instead.',
-    lints: ['single-replica', 'single-min-replica'],
   },
   'replicas-on-one-node': {
     description: 'All replicas of a workload can run on one node.',
     why: 'The loss of that node takes all of them down.',
     fix: 'Add topologySpreadConstraints for kubernetes.io/hostname.',
-    lints: ['one-node', 'no-spreading'],
   },
   'replicas-on-one-zone': {
     description: 'All replicas of a workload can run in one zone.',
     why: 'The loss of that zone takes all of them down.',
     fix: 'Add topologySpreadConstraints for topology.kubernetes.io/zone.',
-    lints: ['no-spreading'],
   },
   'confined-to-one-node': {
     description: 'Only one node can run the Pods of a workload.',
@@ -52,13 +53,11 @@ const RISK_KINDS: Readonly<Record<string, RiskKind>> = {
     description: 'No PodDisruptionBudget keeps a replica of a workload running.',
     why: 'Drains can evict all replicas at once.',
     fix: 'Add a PodDisruptionBudget with maxUnavailable: 1.',
-    lints: ['no-budget'],
   },
   'budget-blocks-drain': {
     description: 'A PodDisruptionBudget allows no eviction.',
     why: 'Drains and node upgrades never finish.',
     fix: 'Set maxUnavailable: 1, or run more replicas than the budget requires.',
-    lints: ['blocked-drain', 'blocked-drain-at-min-replicas'],
   },
   'budget-selects-job': {
     description: 'A PodDisruptionBudget also selects the Pods of a Job.',
@@ -69,19 +68,16 @@ const RISK_KINDS: Readonly<Record<string, RiskKind>> = {
     description: 'Several PodDisruptionBudgets select the same Pod.',
     why: 'The API server refuses to evict such a Pod.',
     fix: 'Keep one budget for each Pod.',
-    lints: ['several-budgets'],
   },
   'rollout-strategy': {
     description: 'The update strategy stops all Pods before new ones are ready.',
     why: 'Every rollout is an outage, and a bad release leaves no working Pod.',
     fix: 'Use RollingUpdate with a maxUnavailable below the number of replicas.',
-    lints: ['recreate-strategy'],
   },
   'no-room-for-surge': {
     description: 'The extra Pod of a rollout fits on no node.',
     why: 'The rollout waits for that Pod, and never finishes.',
     fix: 'Set maxUnavailable: 1, or add a node.',
-    lints: ['stuck-rollout'],
   },
   'no-room-for-replacement': {
     description: 'The replacement of a Pod fits on no node.',
@@ -97,7 +93,6 @@ const RISK_KINDS: Readonly<Record<string, RiskKind>> = {
     description: 'A new Pod needs a volume that the old Pod still holds.',
     why: 'Each Pod waits for the other, so the rollout never finishes.',
     fix: 'Use the strategy Recreate, or a StatefulSet.',
-    lints: ['stuck-rollout'],
   },
   'no-pre-stop': {
     description: 'A server stops before its endpoint is removed.',
@@ -128,7 +123,6 @@ const RISK_KINDS: Readonly<Record<string, RiskKind>> = {
     description: 'A server has no readiness probe.',
     why: 'It gets requests before it can answer, and a broken release replaces working Pods.',
     fix: 'Add a readinessProbe.',
-    lints: ['no-readiness-probe'],
   },
   'late-readiness': {
     description: 'A change delays a readiness probe until long after the program has started.',
@@ -180,7 +174,6 @@ const RISK_KINDS: Readonly<Record<string, RiskKind>> = {
     description: 'An autoscaled workload sets spec.replicas.',
     why: 'Each apply resets the number that the autoscaler chose.',
     fix: 'Remove spec.replicas.',
-    lints: ['replicas-and-autoscaler'],
   },
   'autoscaler-without-request': {
     description: 'An autoscaler aims for a share of a request that is not set.',
@@ -385,4 +378,5 @@ export const RISK_GROUP = {
   ),
 }
 
-export const lintsPredictingRisk = (type: string): readonly string[] => getOwn(RISK_KINDS, type)?.lints ?? []
+export const lintsPredictingRisk = (type: string): readonly string[] =>
+  getOwn(RISK_KINDS, type)?.lints ?? lintsOfOutageRisk(type)

@@ -3,15 +3,16 @@
  * scenarios.
  */
 
-import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'
-import { IN_ONE_DOMAIN } from '../../../diagnosis/outages/text/redundancy.ts'
-import { plainOutageText } from '../../../diagnosis/outages/text/texts.ts'
+import type { DisruptionCause } from '../../../diagnosis/causes/outages/catalogue.ts'
+import { scenarioReportOf } from '../../../diagnosis/causes/outages/catalogue.ts'
+import { IN_ONE_DOMAIN } from '../../../diagnosis/causes/outages/domains.ts'
+import { plainOutageText } from '../../../diagnosis/causes/outages/wording.ts'
 import type { OptionalDoubt } from '../../model/findings/doubt.ts'
 import type { Severity } from '../../model/findings/finding.ts'
 import { severityOf } from '../../model/findings/grade.ts'
 import { durationText } from '../../model/runs/simulated-time.ts'
 import type { FindingText } from '../rule.ts'
-import { assessmentOf, assumptionNoteOf } from './assessment.ts'
+import { assumptionNoteOf, doubtOf } from './assessment.ts'
 
 /** A root cause, with how the scenarios showed it. */
 export type ScenarioCause = DisruptionCause & {
@@ -51,7 +52,8 @@ function scenarioMessage(cause: DisruptionCause, reason: string, result: string)
 }
 
 export function describeDisruptionCause(cause: DisruptionCause): Required<DisruptionText> {
-  const { summary, isWarning, doubt = false, evidence = [] } = assessmentOf(cause)
+  const report = scenarioReportOf(cause)
+  const { summary, isWarning, evidence = [] } = report
   const { reason, result, fix } = plainOutageText(cause, 'it', '')
   const waiting =
     cause.waitingBudget &&
@@ -59,7 +61,7 @@ export function describeDisruptionCause(cause: DisruptionCause): Required<Disrup
   return {
     summary,
     severity: isWarning || cause.isOnlyDegraded ? 'warning' : 'error',
-    doubt,
+    doubt: doubtOf(report),
     message: scenarioMessage(cause, reason, result),
     fix,
     notes: [waiting, ...evidence, assumptionNoteOf(cause)].filter((note) => note !== undefined),

@@ -1,9 +1,10 @@
 /** Turns an adjustment into remedies of one workload, from the mildest to the strongest. */
 import { amountOf, quantityOf } from '../../../api/quantity-units.ts'
+import type { Adjustment } from '../../../diagnosis/causes/outages/treatment.ts'
 import { setField } from '../../model/applications/remedy.ts'
 import { preStopSleep } from './pre-stop-sleep.ts'
 import { autoscalerOf, minReplicasOf } from './related-objects.ts'
-import { type Adjustment, appContainersOf, type Proposal, type Target, type TypedRemedy, withSlots } from './remedy.ts'
+import { appContainersOf, type Proposal, type Target, type TypedRemedy, withSlots } from './remedy.ts'
 import { moreReplicas } from './replicas.ts'
 import { whyLeftAlone, whyNoMoreReplicas } from './single-instance.ts'
 

@@ -1,6 +1,7 @@
 /** Reads from the stages of an incident how much a workload was asked to do. */
+
+import type { Demand } from '../../../diagnosis/causes/outages/treatment.ts'
 import type { Spread } from '../../findings/checks/failure-spread.ts'
-import type { Demand } from './treatments.ts'
 
 /** A server that runs at its capacity still queues requests. */
 const HEADROOM = 1.25

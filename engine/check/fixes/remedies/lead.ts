@@ -1,7 +1,8 @@
 /** A lead is what one cause of a broken Check points to: the remedies that are worth a trial, and the advice that no trial can test. */
 
+import type { Adjustment } from '../../../diagnosis/causes/outages/treatment.ts'
 import type { RemedyName } from '../../model/results/fix-result.ts'
-import type { Adjustment, TypedRemedy } from './remedy.ts'
+import type { TypedRemedy } from './remedy.ts'
 
 export interface Lead {
   /** The titles of the workloads that get the adjustments and remedies. If absent, any workload may need them. */

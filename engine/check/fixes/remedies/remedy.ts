@@ -1,7 +1,7 @@
 /** What every remedy of the catalogue takes and gives. A trial simulates the manifests with a set of remedies. */
 
 import { type ContainerWithPath, containersOf } from '../../../api/pod-template.ts'
-import type { DomainType } from '../../../diagnosis/outages/causes.ts'
+import type { Adjustment, RemedyParameters } from '../../../diagnosis/causes/outages/treatment.ts'
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import type { ObjectChange } from '../../model/applications/remedy.ts'
 import { titleOf } from '../../model/objects/identity.ts'
@@ -32,34 +32,6 @@ export interface Target {
   readonly mustStayUp?: boolean
 }
 
-/** A change whose size or container follows from a run. */
-export type Adjustment =
-  | { readonly type: 'cpu-limit' | 'cpu-request' | 'shallow-liveness-probe' }
-  | { readonly type: 'memory-limit'; readonly container: string | undefined }
-  /** `pods`: how many would have served the load. */
-  | { readonly type: 'replicas' | 'max-replicas'; readonly pods: number }
-  | { readonly type: 'pre-stop-sleep'; readonly seconds: number }
-
-/** What tells the remedies of one name apart. */
-export interface RemedyParameters {
-  /** The number of replicas. */
-  readonly count?: number
-  /** The length of a sleep or of a grace period. */
-  readonly seconds?: number
-  /** It adds a budget or a hook, and does not change one that exists. */
-  readonly isNew?: boolean
-  /** A preStop hook runs within the grace period. */
-  readonly coversHook?: boolean
-  /** The widest domain over which the replicas are spread, and whether the scheduler must do so. */
-  readonly domain?: DomainType | undefined
-  readonly isRequired?: boolean
-  /** How a rollout replaces the Pods. */
-  readonly order?: 'rolling-update' | 'surge-first' | 'make-room-first'
-  /** The handler of a readiness probe, and the port of one that only connects. */
-  readonly handler?: 'of-liveness-probe' | 'tcp'
-  readonly port?: number | undefined
-}
-
 /** A change of one workload, as data. Only reports read its summary. */
 export interface TypedRemedy {
   /** An `edit` belongs to one cause, and is not in the catalogue. */
@@ -81,7 +53,7 @@ export interface TypedRemedy {
   readonly needsDecision?: true
 }
 
-/** A remedy of the catalogue. `treatments.ts` says for which causes it is worth a trial. */
+/** A remedy of the catalogue. The definition of a cause says whether it is worth a trial. */
 export interface Remedy extends TypedRemedy {
   /** Only the search for the fix of a Check adds an `edit`. */
   readonly remedy: RemedyName | 'edit'

@@ -1,6 +1,7 @@
 /** Gives a lead for each cause that the diagnosis has found in an outage. */
-import { plainOutageText } from '../../../diagnosis/outages/text/texts.ts'
-import type { IncidentCause } from '../../../diagnosis/outages/traffic/causes.ts'
+import { definitionOf } from '../../../diagnosis/causes/outages/catalogue.ts'
+import { plainOutageText } from '../../../diagnosis/causes/outages/wording.ts'
+import type { IncidentCause } from '../../../diagnosis/outages/outage.ts'
 import { unique } from '../../../std/lists.ts'
 import type { TrafficReason } from '../../../traffic/graph.ts'
 import type { Spread } from '../../findings/checks/failure-spread.ts'
@@ -10,20 +11,6 @@ import type { Lead } from './lead.ts'
 import { type Target, titleOfTarget } from './remedy.ts'
 import { isResetByStep } from './replicas.ts'
 import { addresses, REPLICA_COMPANIONS, remedyNamesFor, remedyNamesOf, treatmentOf } from './treatments.ts'
-
-/** For these, the advice goes beyond the remedies, so it still applies once those have failed their trials. */
-const HAS_FURTHER_ADVICE: readonly IncidentCause['cause']['type'][] = [
-  'quota-exceeded',
-  'unschedulable-pod',
-  'scaled-down',
-  'out-of-memory',
-  'probe-calls-dependency',
-  'probe-waits-for-workers',
-  'scaled-up-late',
-  'warming-up',
-  'overloaded-dependency',
-  'retry-storm',
-]
 
 type Incident = Pick<Spread, 'stages' | 'causes'>
 
@@ -38,7 +25,7 @@ function leadOf({ cause, subject }: IncidentCause, spread: Incident, target: Tar
   if (cause.type === 'single-replica') return { remedies: remedyNamesOf([...remedies, ...REPLICA_COMPANIONS]) }
   const { fix: suggestion } = plainOutageText(cause, subject)
   const all = { adjustments, remedies: remedyNamesOf(remedies) }
-  if (HAS_FURTHER_ADVICE.includes(cause.type)) return { ...all, suggestion }
+  if (definitionOf(cause.type).hasFurtherAdvice) return { ...all, suggestion }
   if (adjustments.length > 0) return all
   const offered = target
     ? [...remediesFor(target), ...skippedRemediesFor(target)].filter((remedy) => addresses(remedy, cause))

@@ -3,7 +3,7 @@
  * domain is a node or a zone.
  */
 import { POD_TEMPLATE_HASH_LABEL } from '../../../api/well-known-names.ts'
-import { type DomainType, TOPOLOGY_KEY_OF_DOMAIN } from '../../../diagnosis/outages/causes.ts'
+import { type DomainType, TOPOLOGY_KEY_OF_DOMAIN } from '../../../diagnosis/causes/outages/domains.ts'
 import { isMap, type JsonObject, jsonEquals, jsonListAt, jsonMapAt } from '../../../std/json-value.ts'
 import { setField } from '../../model/applications/remedy.ts'
 import type { Workload } from '../../model/objects/workload.ts'

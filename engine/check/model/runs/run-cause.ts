@@ -4,7 +4,7 @@ import type { FieldPath } from '../../../api/pod-template.ts'
 import type { Cause } from '../../../diagnosis/model/cause.ts'
 import type { Edit } from '../../../diagnosis/model/edit.ts'
 import type { ObjectReference } from '../../../diagnosis/model/subject.ts'
-import type { IncidentCause } from '../../../diagnosis/outages/traffic/causes.ts'
+import type { IncidentCause } from '../../../diagnosis/outages/outage.ts'
 import type { MomentSubject, Sentence } from './recorded-run.ts'
 
 /** The causes that the diagnosis cannot know, because they take a condition or the history of a run. */

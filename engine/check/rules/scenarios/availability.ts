@@ -14,7 +14,7 @@
  */
 
 import { isDeleting } from '../../../api/object.ts'
-import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'
+import type { DisruptionCause } from '../../../diagnosis/causes/outages/catalogue.ts'
 import { neededAddressesOf } from '../../../diagnosis/outages/containers.ts'
 import {
   isAfterStop,

@@ -4,7 +4,7 @@
  */
 
 import type { World } from '../../../cluster/world.ts'
-import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'
+import type { DisruptionCause } from '../../../diagnosis/causes/outages/catalogue.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { DeployedCluster } from '../../deploy/cluster/deploy.ts'
 import type { MonitoredWorkload } from '../../deploy/monitor/tracks.ts'

@@ -1,11 +1,10 @@
 /** Asks the diagnosis for the cause of a symptom of a workload, and finds the field that it names in the manifests. */
 
 import { keyFor, keyOf } from '../../../api/object.ts'
-import type { FieldPath } from '../../../api/pod-template.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import type { World } from '../../../cluster/world.ts'
+import { definitionOf, publicTypeOf } from '../../../diagnosis/causes/outages/catalogue.ts'
 import { clusterNodes } from '../../../diagnosis/lookup/cluster-state.ts'
-import type { DisruptionCause } from '../../../diagnosis/outages/causes.ts'
 import { type ExplanationOf, explainOutage, type WorkloadSymptom } from '../../../diagnosis/outages/explain.ts'
 import type { OutageCause, WorkloadOutage } from '../../../diagnosis/outages/outage.ts'
 import { titleOfReference } from '../../../diagnosis/outages/titles.ts'
@@ -21,13 +20,6 @@ interface Moments {
   readonly monitor: { readonly world: World }
 }
 
-/** The field of the workload that is shown if the object to change is not in the input. */
-const FALLBACK_FIELDS: Readonly<Partial<Record<DisruptionCause['type'], FieldPath>>> = {
-  'single-replica': ['spec', 'replicas'],
-  'strict-budget': ['spec', 'replicas'],
-  'quota-exceeded': ['spec', 'strategy', 'rollingUpdate', 'maxUnavailable'],
-}
-
 function placeOfCause(
   { deployed }: Moments['baseline'],
   workload: DeployedWorkload,
@@ -40,7 +32,8 @@ function placeOfCause(
   )
   // An upgrade does not write the objects that it leaves unchanged.
   const found = applied ?? deployed.setup.input.find(object.kind, object.namespace ?? '', object.name)
-  return found?.manifest.placeOf(field.map(String)) ?? placeInWorkload(workload, ...(FALLBACK_FIELDS[cause.type] ?? []))
+  const { fallbackField = [] } = definitionOf(cause.type)
+  return found?.manifest.placeOf(field.map(String)) ?? placeInWorkload(workload, ...fallbackField)
 }
 
 type Located<Found> = Found extends OutageCause<infer Cause> ? LocatedCause<Cause> : undefined
@@ -62,6 +55,6 @@ export function locateCause<Observed extends WorkloadSymptom>(
   const found: OutageCause | undefined = explainOutage<WorkloadSymptom>(outage, symptom)
   if (!found) return undefined as never
   const { cause, object, field } = found
-  const rootCause = namedCause(cause.type, titleOfReference(object), field)
+  const rootCause = namedCause(publicTypeOf(cause.type), titleOfReference(object), field)
   return { cause, place: placeOfCause(baseline, workload, found), rootCause } as never
 }

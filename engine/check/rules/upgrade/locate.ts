@@ -4,10 +4,10 @@
  */
 
 import type { World } from '../../../cluster/world.ts'
+import type { RolloutCause } from '../../../diagnosis/causes/outages/catalogue.ts'
 import { isExclusive, mountedClaimsOf } from '../../../diagnosis/lookup/cluster-state.ts'
 import { isStored } from '../../../diagnosis/lookup/stored-workload.ts'
 import { explainAddressOutage } from '../../../diagnosis/outages/addresses.ts'
-import type { RolloutCause } from '../../../diagnosis/outages/causes.ts'
 import { explainOutage } from '../../../diagnosis/outages/explain.ts'
 import type { OutageCause } from '../../../diagnosis/outages/outage.ts'
 import { titleOfReference } from '../../../diagnosis/outages/titles.ts'

@@ -5,7 +5,8 @@ import { scaleTargetTitle } from '../../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler } from '../../../api/types.generated.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
-import type { ObservedUtilization, RequestStage, WorkloadEvent } from './stages.ts'
+import type { ObservedUtilization } from '../../causes/outages/scaling.ts'
+import type { RequestStage, WorkloadEvent } from './stages.ts'
 
 export interface AutoscalerVersion {
   readonly at: Millis

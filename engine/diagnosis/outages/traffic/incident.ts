@@ -7,9 +7,10 @@ import { distinctBy } from '../../../std/lists.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import type { TrafficReason } from '../../../traffic/graph.ts'
 import { isSameCause } from '../../../traffic/outcome.ts'
+import type { TrafficOutageCause } from '../../causes/outages/catalogue.ts'
 import { symptomsIn } from '../../reports/symptoms.ts'
+import type { IncidentCause } from '../outage.ts'
 import { blame, explainAt, type Incident } from './blame.ts'
-import type { IncidentCause, TrafficOutageCause } from './causes.ts'
 import { isOnlyThrottled, type RequestStage, type WorkloadStage } from './stages.ts'
 
 type Causes = readonly IncidentCause[]

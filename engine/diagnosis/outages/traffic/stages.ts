@@ -6,6 +6,7 @@
 
 import type { Millis } from '../../../std/time.ts'
 import type { TrafficCause } from '../../../traffic/graph.ts'
+import type { AutoscalerLimit } from '../../causes/outages/scaling.ts'
 
 /** The CPU that a server gets for requests on a busy node. */
 export interface NodeShare {
@@ -89,21 +90,6 @@ export interface CreationRejected {
   /** The times of the last FailedCreate Event and of the next Pod, if there was one. */
   readonly retry?: { readonly rejectedAt: Millis; readonly createdAt: Millis } | undefined
 }
-
-/** The percentages of a HorizontalPodAutoscaler's resource metric. */
-export interface ObservedUtilization {
-  readonly resource: string
-  readonly highest: number
-  readonly target: number
-}
-
-/** Why a HorizontalPodAutoscaler did not relieve an overload. */
-export type AutoscalerLimit = { readonly autoscaler: string } & (
-  | { readonly type: 'autoscaler-at-maximum'; readonly maxReplicas: number }
-  /** `reason` is that of the ScalingActive condition. */
-  | { readonly type: 'autoscaler-inactive'; readonly reason: string | undefined }
-  | { readonly type: 'autoscaler-idle'; readonly utilizations: readonly ObservedUtilization[] }
-)
 
 export type WorkloadChange =
   | {

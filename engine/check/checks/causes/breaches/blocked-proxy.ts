@@ -7,7 +7,7 @@
  */
 import type { World } from '../../../../cluster/world.ts'
 import { blockedBackendOf } from '../../../../conditions/connections/isolated-backends.ts'
-import { titleCode } from '../../../../diagnosis/outages/text/texts.ts'
+import { titleCode } from '../../../../diagnosis/causes/outages/wording.ts'
 import type { TrafficSource } from '../../../../traffic/settings.ts'
 import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { causeFrom, fieldOf } from '../words/causes.ts'

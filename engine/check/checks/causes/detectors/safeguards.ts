@@ -6,7 +6,7 @@ import type { Deployment, PodDisruptionBudget, Service } from '../../../../api/t
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { selectedPods } from '../../../../diagnosis/lookup/selected-pods.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
-import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { labelsText } from '../../../../diagnosis/requests/pods.ts'

@@ -1,7 +1,7 @@
 /** Finds why requests failed or were slow, from what the traffic of a run has measured. */
 
-import { titleCode } from '../../../../diagnosis/outages/text/texts.ts'
-import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import { titleCode } from '../../../../diagnosis/causes/outages/wording.ts'
+import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
 import { counted } from '../../../../std/plural.ts'
 import type { Millis } from '../../../../std/time.ts'

@@ -1,15 +1,15 @@
 /** What the suspects of all causes are made from. */
 
-import { plainOutageText } from '../../../../diagnosis/outages/text/texts.ts'
-import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import { publicTypeOf, riskTypeOf } from '../../../../diagnosis/causes/outages/catalogue.ts'
+import type { Demand } from '../../../../diagnosis/causes/outages/treatment.ts'
+import { plainOutageText } from '../../../../diagnosis/causes/outages/wording.ts'
+import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import type { Target } from '../../../fixes/remedies/remedy.ts'
-import type { Demand } from '../../../fixes/remedies/treatments.ts'
 import { namedCause } from '../../../model/findings/named-cause.ts'
 import { type FieldPath, titleOf } from '../../../model/objects/identity.ts'
 import type { Manifest } from '../../../model/objects/manifest.ts'
 import type { Subject, Suspect } from '../experiment.ts'
 import type { SubjectWorkload } from '../targets.ts'
-import { riskTypeOf } from './risk-types.ts'
 
 export interface Blame {
   readonly subject: Subject
@@ -38,6 +38,6 @@ export type Refinement = Partial<Suspect>
 /** @param name That of the workload or Service at which the failure begins. */
 export function wordedSuspect(cause: IncidentCause['cause'], at: Blame['at'], name: string, who = name): Suspect {
   const { reason, fix } = plainOutageText(cause, name, who)
-  const rootCause = namedCause(cause.type, titleOf(at.manifest), at.field)
+  const rootCause = namedCause(publicTypeOf(cause.type), titleOf(at.manifest), at.field)
   return { type: riskTypeOf(cause), rootCause, ...at, cause: reason, fixes: [], suggestion: fix }
 }

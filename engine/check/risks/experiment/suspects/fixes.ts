@@ -1,5 +1,7 @@
 /** Turns the remedies for a cause into the fixes of a suspect, and merges the remedies of several fixes. */
 
+import { POLICY_CURES } from '../../../../diagnosis/causes/outages/catalogue.ts'
+import type { Demand, WantedRemedy } from '../../../../diagnosis/causes/outages/treatment.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { distinctBy, isSameList, unique } from '../../../../std/lists.ts'
 import { joinWords } from '../../../../std/sentences.ts'
@@ -11,16 +13,13 @@ import { servesRequests } from '../../../fixes/remedies/related-objects.ts'
 import type { Target, TypedRemedy } from '../../../fixes/remedies/remedy.ts'
 import { stateOf } from '../../../fixes/remedies/single-instance.ts'
 import {
-  type Demand,
   HANDOVER_COMPANIONS,
   isWanted,
   REPLICA_COMPANIONS,
   type Symptom,
   treatmentOf,
-  type WantedRemedy,
 } from '../../../fixes/remedies/treatments.ts'
 import { changedManifestOf, type ObjectChange, setField } from '../../../model/applications/remedy.ts'
-import { POLICY_CURES } from '../../../model/findings/policy-cures.ts'
 import { type FieldPath, titleOf } from '../../../model/objects/identity.ts'
 import type { Manifest } from '../../../model/objects/manifest.ts'
 import type { Workload } from '../../../model/objects/workload.ts'
@@ -140,11 +139,11 @@ export function fixesFor(target: Target, symptom: Symptom, demand?: Demand): rea
 }
 
 export function policyFixes(
-  cause: keyof typeof POLICY_CURES,
+  cause: 'restart-needs-registry' | 'local-traffic-policy',
   manifest: Manifest,
   ...fields: readonly FieldPath[]
 ): readonly CandidateFix[] {
-  const { value, caveat } = POLICY_CURES[cause]
+  const { value, caveat } = POLICY_CURES[cause]!
   const changes = fields.map((field) => setField(manifest, field, value))
   return fields[0] ? [{ summary: `set ${fields[0].at(-1)}: ${value}`, changes, caveat, needsDecision: true }] : []
 }

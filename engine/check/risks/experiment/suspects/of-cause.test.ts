@@ -1,6 +1,6 @@
 /** The suspects of causes that are given as data. Nothing is simulated. */
 import { expect, test } from 'vitest'
-import { outageWordingOf } from '../../../../diagnosis/outages/text/texts.ts'
+import { outageWordingOf } from '../../../../diagnosis/causes/outages/wording.ts'
 import { RISK_GROUP } from '../../../findings/risks/risk-rules.ts'
 import { manifestsOf, objectOf, service, workload } from '../../../fixes/remedies/fixtures.ts'
 import { riskRuleName } from '../../../model/findings/risk-rule.ts'

@@ -1,6 +1,6 @@
 /** Gives the suspects for a cause that the diagnosis of outages has found. */
 
-import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
+import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import type { Subject, Suspect } from '../experiment.ts'
 import type { SubjectWorkload } from '../targets.ts'
 import { type Blame, guessOfNodes, type Refinement, wordedSuspect } from './blame.ts'

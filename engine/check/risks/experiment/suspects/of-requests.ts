@@ -1,8 +1,9 @@
 /** The general suspects for failed requests, from the way in which the failure spread. */
 
+import { definitionOf } from '../../../../diagnosis/causes/outages/catalogue.ts'
 import { earlyReadinessCause } from '../../../../diagnosis/outages/containers.ts'
+import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import { staleAddressesIn } from '../../../../diagnosis/outages/stale-addresses.ts'
-import type { IncidentCause } from '../../../../diagnosis/outages/traffic/causes.ts'
 import { distinctBy } from '../../../../std/lists.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
@@ -20,15 +21,13 @@ import { sidecarSuspects } from './shutdown.ts'
 /** A container has run for up to this long when its Pod gets the first request. */
 const READY_DELAY: Millis = seconds(2)
 
-const CAUSES_AT_SERVICES = ['local-traffic-policy', 'optional-call-hangs', 'too-many-connections']
-
 function suspectsOfIncident(subject: Subject, found: IncidentCause, spread: Spread): readonly Suspect[] {
   const { cause, object } = found
   const workload = workloadsOf(subject).find(({ model }) => model.workload === found.subject)
   if (workload)
     return suspectsOfCause({ ...blameOf(subject, workload), demand: demandOf(found.subject, spread) }, found)
   const manifest = subject.index.find(object.kind, object.namespace ?? '', object.name)?.manifest
-  if (!manifest || !CAUSES_AT_SERVICES.includes(cause.type)) return []
+  if (!manifest || !definitionOf(cause.type).mayBeAtService) return []
   const fixes = cause.type === 'local-traffic-policy' ? policyFixes(cause.type, manifest, ['spec', cause.policy]) : []
   return [{ ...wordedSuspect(cause, { manifest, field: found.field }, `the ${object.kind} ${object.name}`), fixes }]
 }

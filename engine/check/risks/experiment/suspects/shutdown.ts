@@ -1,11 +1,11 @@
 /** The suspects for requests that reach a Pod which no longer answers. */
 import type { Container } from '../../../../api/types.generated.ts'
+import { SLEEP_MARGIN_SECONDS } from '../../../../diagnosis/causes/outages/lifecycle.ts'
 import { earlySidecarCauses, likelyPortsOf } from '../../../../diagnosis/outages/containers.ts'
 import type { WorkloadOutage } from '../../../../diagnosis/outages/outage.ts'
 import { adjustedRemedies } from '../../../fixes/remedies/adjustments.ts'
 import { longestSleepOf } from '../../../fixes/remedies/shutdown.ts'
 import { whyLeftAlone } from '../../../fixes/remedies/single-instance.ts'
-import { SLEEP_MARGIN_SECONDS } from '../../../fixes/remedies/treatments.ts'
 import type { CandidateFix, Suspect } from '../experiment.ts'
 import { type Blame, type CauseOfType, type Refinement, wordedSuspect } from './blame.ts'
 import { fixesFor, fixOf } from './fixes.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { outageWordingOf } from './texts.ts'
+import { outageWordingOf } from './wording.ts'
 
 test.each(['en', 'zh-cn'])('an exclusive volume needs no claim in %s', (language) => {
   const cause = { type: 'exclusive-volume', isMultiAttach: true }
