@@ -1,19 +1,8 @@
 /**
  * Why is it broken? A pure function from a world and a subject to chains of typed causes.
  *
- * It only reads the world, and simulates no time. Each area has its causes in `model/causes/`, their English and Chinese sentences in
- * `text/`, and its logic in a folder of its own. `tests/diagnosis/evidence.ts` runs the commands that a chain gives as evidence.
- *
- * - `workloads/`, `readiness/`, `applications/`: Pods and their controllers; what is not ready, also for the checker; a program's
- *   complaints.
- * - `scheduling/`, `storage/`, `nodes/`: a Pod without a node; claims; nodes and the control plane.
- * - `deletion/`, `history/`: an object that does not go away; what happened to a Pod.
- * - `requests/`, `refusals/`: a request, hop by hop; a refusal by the API server.
- * - `commands/`, `manifests/`: a line that failed; the text of a manifest.
- * - `gaps/`: what kubefold does not model. A chain that reaches a stand-in, a model's own notice or an absent controller ends there, and
- *   blames no field.
- * - `observed/`: what differs in a world that was read from a real cluster, which has no machines and may lack objects.
- * - `lookup/`, `reports/`, `addresses/`: shared lookups; parsers of status messages; the addresses in a workload's settings.
+ * It only reads the world, and simulates no time. This file passes each subject to the detectors of its area. `README.md` describes the
+ * folders, and has the recipe for a new cause.
  */
 
 import { isObserved, type World } from '../cluster/world.ts'

@@ -13,6 +13,7 @@ const PAGES = [
   'CONTRIBUTING.md',
   'engine/README.md',
   'engine/check/README.md',
+  'engine/diagnosis/README.md',
   'exercises/README.md',
   'exercises/review/README.md',
   'exercises/versions/README.md',
