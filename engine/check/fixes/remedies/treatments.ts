@@ -4,7 +4,7 @@
  * whether a remedy helps. The catalogue of remedies may still withhold one from a workload.
  */
 
-import { type AnyOutageCause, definitionOf } from '../../../diagnosis/causes/outages/catalogue.ts'
+import { type AnyOutageCause, definitionOf, isOutageCause } from '../../../diagnosis/causes/outages/catalogue.ts'
 import type { DomainType } from '../../../diagnosis/causes/outages/domains.ts'
 import {
   type Adjustment,
@@ -61,20 +61,12 @@ function wantedRemediesOf(symptom: Symptom): readonly WantedRemedy[] {
     case 'replicas-share-domain':
       return [{ remedy: 'spreading', domain: symptom.domain }]
     default:
-      return definitionOf(symptom.type).remedies?.(symptom) ?? []
+      return isOutageCause(symptom) ? (definitionOf(symptom.type).remedies?.(symptom) ?? []) : []
   }
 }
 
-function adjustmentsOf(symptom: Symptom, demand: Demand): readonly Adjustment[] {
-  switch (symptom.type) {
-    case 'lint':
-    case 'no-replica-left':
-    case 'replicas-share-domain':
-      return []
-    default:
-      return definitionOf(symptom.type).adjustments?.(symptom, demand) ?? []
-  }
-}
+const adjustmentsOf = (symptom: Symptom, demand: Demand): readonly Adjustment[] =>
+  isOutageCause(symptom) ? (definitionOf(symptom.type).adjustments?.(symptom, demand) ?? []) : []
 
 export const treatmentOf = (symptom: Symptom, demand: Demand = { pods: 0, waits: false }): Treatment => ({
   adjustments: adjustmentsOf(symptom, demand),

@@ -1,6 +1,6 @@
 /** All causes of outages, and the questions that the checker asks about one. `definition.ts` explains what a definition holds. */
 
-import { getOwn } from '../../../std/own.ts'
+import { hasOwn } from '../../../std/own.ts'
 import { BUDGET_CAUSES, type BudgetCause } from './budgets.ts'
 import type { OutageDefinition, ScenarioReport } from './definition.ts'
 import { IMAGE_CAUSES, type ImageCause, type ImageTrafficCause } from './images.ts'
@@ -71,14 +71,18 @@ export type StallCause = ReplacementCause | KilledByProbe
 export const definitionOf = (type: CauseType): OutageDefinition<AnyOutageCause> =>
   DEFINITIONS[type] as OutageDefinition<AnyOutageCause>
 
+export const isOutageCause = <Cause extends { readonly type: string }>(
+  cause: Cause,
+): cause is Cause & { readonly type: CauseType } => hasOwn(DEFINITIONS, cause.type)
+
 const ALL_TYPES = Object.keys(DEFINITIONS) as readonly CauseType[]
 
 export const scenarioReportOf = (cause: DisruptionCause): ScenarioReport => definitionOf(cause.type).inScenario!(cause)
 
 /** The name of a cause in JSON output. `type` may also be that of another kind of cause, which keeps its name. */
 export function publicTypeOf(type: string): string {
-  const definition = getOwn<Pick<OutageDefinition<never>, 'names'>>(DEFINITIONS, type)
-  return definition?.names.why ?? type
+  const cause = { type }
+  return isOutageCause(cause) ? (definitionOf(cause.type).names.why ?? type) : type
 }
 
 /** What `kubefold risks` calls the cause. */
