@@ -1,4 +1,8 @@
-/** Writes a remedy into the files of a source. */
+/**
+ * Applies a fix to the source of a recorded run, which is the Check with all of its files, so that the player can run
+ * the fixed version. For example, a fix that sets `replicas: 2` edits the manifest of the Deployment, and each copy of
+ * it that a step applies.
+ */
 
 import { editedFilesOf } from '../../fixes/patch/edited-files.ts'
 import type { ObjectChange } from '../../model/applications/remedy.ts'
@@ -9,7 +13,7 @@ import { patchesOfCheck } from '../advice/check-patches.ts'
 import { manifestsInSteps } from '../inputs/inputs.ts'
 import type { DeployedSource } from './deployed-source.ts'
 
-/** Undefined if the files cannot be edited, as when a chart generates the objects. */
+/** Returns the edited source. Undefined if the files cannot be edited, as when a chart generates the objects. */
 export function fixedSource(
   source: CheckSource,
   { check, inputs }: DeployedSource,
@@ -24,8 +28,9 @@ export function fixedSource(
     Object.keys(source.files).find((written) => tree.realPath(written) === tree.realPath(path)) ?? path
   const edited = files.map(({ path, after }) => [writtenPath(path), after])
   const texts: CheckSource['files'] = { ...source.files, ...Object.fromEntries(edited) }
-  const own = withChangedHereDocuments(texts[source.path]!, changes)
+  const checkText = withChangedHereDocuments(texts[source.path]!, changes)
   // A here-document in a quoted string is not found in the text of the file.
-  if (own === texts[source.path] && check.steps.some((step) => changedStep(step, changes) !== step)) return undefined
-  return { ...source, files: { ...texts, [source.path]: own } }
+  if (checkText === texts[source.path] && check.steps.some((step) => changedStep(step, changes) !== step))
+    return undefined
+  return { ...source, files: { ...texts, [source.path]: checkText } }
 }

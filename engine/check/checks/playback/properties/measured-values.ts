@@ -1,4 +1,9 @@
-/** Finds what a condition measures in one state: the numbers that it compares, with their thresholds, and the answers to its questions. */
+/**
+ * Finds the values that the player shows beside a condition in one state of the cluster.
+ *
+ * For `pods.ready().size() >= 2`, that is the number of ready Pods, with the threshold "at least 2". For a function
+ * that asks a question, such as `answers('http://web')`, it is `true` or `false`.
+ */
 
 import { pluralOfKind } from '../../../../api/plural-of-kind.ts'
 import { bodyOf } from '../../../../conditions/evaluate.ts'
@@ -37,7 +42,9 @@ function numberText(number: number, unit: MeasuredValue['unit']): string {
   return unit === 'rate' ? `${number}/s` : String(number)
 }
 
-/** What a comparison asks of its left side, if it must be true and if it must be false. */
+/**
+ * For each comparison, the bound on its left side: first if the comparison must be true, and then if it must be false.
+ */
 const BOUNDS = new Map<string, readonly (Threshold['type'] | undefined)[]>([
   ['_>=_', ['at least', 'below']],
   ['_<=_', ['at most', 'above']],
@@ -50,6 +57,9 @@ const BOUNDS = new Map<string, readonly (Threshold['type'] | undefined)[]>([
 /** Kubernetes omits these counts of a status when they are 0. */
 const OMITTED_IF_ZERO = /\.status\.(\w*[rR]eplicas|number\w+|active|succeeded|failed)$/
 
+/**
+ * Evaluates one side of a comparison. Undefined if it is no number, has not been measured yet, or may reveal a Secret.
+ */
 function numberAt(node: Node, scope: ExplanationScope): number | undefined {
   const duration = literalArgumentOf(node, 'duration')
   if (duration !== undefined) return Number(parseDuration(duration)) || 0
@@ -68,7 +78,7 @@ function numberAt(node: Node, scope: ExplanationScope): number | undefined {
   return isNumber && !isSecret ? Number(value) : undefined
 }
 
-/** Tells the objects of a filtered list by the most telling name in it. */
+/** Names the objects that a filtered list counts, such as "matching Pods that are ready". */
 function countLabel(kind: string, list: Node): Sentence {
   const names = allNodes(list).flatMap((node) => ('name' in node ? node.name : []))
   const selected = listPhrase(derivationOf(list).findLast((node) => isCallOf(node, 'labelled')))
@@ -138,7 +148,13 @@ function marginOf({ number = 0, threshold }: MeasuredValue): number {
   return threshold.type === 'at least' || threshold.type === 'above' ? excess : -excess
 }
 
-/** The tests of the reading that violates the condition, if one does. They are valid until the condition is evaluated again. */
+/**
+ * Splits a condition into its single tests (`single-tests.ts`), as they are in this state. They are valid until the
+ * condition is evaluated again.
+ *
+ * A condition on a connection can have two values at once, if only some endpoints of a Service answer. `scopesOf` gives
+ * a scope for each way to read it, and the one in which the condition fails is chosen.
+ */
 export function decisiveTests(condition: CelCondition, snapshot: Snapshot): readonly SingleTest[] {
   const { source } = condition
   if (!('root' in source)) return []
@@ -150,7 +166,11 @@ export function decisiveTests(condition: CelCondition, snapshot: Snapshot): read
   return []
 }
 
-/** Of the items of a list, the one with the worst number stands for all. */
+/**
+ * Returns at most `MAX_VALUES` values. A condition that is itself a number, as in `steady`, gives that number. If a
+ * macro tests each item of a list, as in `deployments.all(d, d.spec.replicas >= 2)`, the item with the worst number
+ * stands for all.
+ */
 export function measuredValues(condition: CelCondition, snapshot: Snapshot): readonly MeasuredValue[] {
   const { source } = condition
   const { items, count } = condition.evaluate(snapshot)

@@ -1,4 +1,8 @@
-/** Takes a condition apart into its single tests, each with the value that it should have. */
+/**
+ * Splits a condition into its single tests, each with the value that it should have. For example,
+ * `answers('http://web') && !reaches('app=web', 'db:5432')` has two: `answers` should be true, and `reaches` should be
+ * false.
+ */
 import { isCallOf, operandsOf } from '../../../../conditions/functions/syntax.ts'
 import { evaluate } from '../../../../lang/cel/interpreter.ts'
 import type { Call, Comprehension, Node } from '../../../../lang/cel/parser.ts'
@@ -9,12 +13,13 @@ export interface SingleTest {
   readonly node: Node
   readonly scope: ExplanationScope
   readonly wanted: boolean
-  /** It is about one item of a macro. */
+  /** It comes from the body of `all` or `exists`, and `scope` binds the variable of that macro to one item. */
   readonly isOfItem?: boolean
 }
 
 export const passes = ({ node, scope, wanted }: SingleTest): boolean => evaluate(node, scope) === wanted
 
+/** The tests that a logical operator consists of, or the chosen branch of a `? :`. Undefined for any other call. */
 function operandTests(test: SingleTest, call: Call): readonly SingleTest[] | undefined {
   const { scope, wanted } = test
   const { name, args } = call
@@ -29,7 +34,7 @@ function operandTests(test: SingleTest, call: Call): readonly SingleTest[] | und
   return excusing ? [excusing] : operands
 }
 
-/** Where one item is enough, the first that passes stands for all. */
+/** One test for each item of `all` or `exists`. Where one item is enough, only the first that passes is returned. */
 function itemTests({ scope, wanted }: SingleTest, { name, names, range, steps }: Comprehension): readonly SingleTest[] {
   const list = evaluate(range, scope)
   const tests = (isList(list) ? list : []).map((item) => ({
@@ -42,7 +47,10 @@ function itemTests({ scope, wanted }: SingleTest, { name, names, range, steps }:
   return sufficient ? [sufficient] : tests
 }
 
-/** A call of `all` or `exists` is a test too, and is followed by the tests of its items. */
+/**
+ * Splits a test as far as possible. A call of `all` or `exists` is kept as a test too, and the tests of its items
+ * follow it.
+ */
 export function singleTestsOf(test: SingleTest): readonly SingleTest[] {
   const { node } = test
   if (node.kind === 'walk' && node.names.length === 1 && ['all', 'exists'].includes(node.name))

@@ -1,4 +1,10 @@
-/** Records what the parts of Kubernetes do and wait for in a run. It only listens, and only while a run is recorded for the player. */
+/**
+ * Records what the components of Kubernetes do and wait for during a run, so that the player can show it. After the
+ * deletion of a Pod, for example, it records the act "the ReplicaSet controller creates a Pod", and then any wait of
+ * that Pod, such as a back-off.
+ *
+ * It only listens and changes nothing. It is attached only while a run is recorded for the player.
+ */
 import { type Actor, NO_DEADLINE, type Subject, type Wait } from '../../../../cluster/acts/act.ts'
 import { actsOf } from '../../../../cluster/acts/acts.ts'
 import { storeSeenByProxy } from '../../../../cluster/acts/endpoints.ts'
@@ -31,7 +37,7 @@ const involvementOf = ({ role, name }: Actor, { kind, key }: Subject): Involveme
 /** The markers of a run already tell what its steps and faults do. */
 const isPartOfKubernetes = ({ role }: Actor): boolean => role !== 'user' && role !== 'client'
 
-/** While these parts of the cluster are the same, so are its waits. */
+/** Everything that `waitsOf` reads. While these stay the same, the waits need not be computed again. */
 const inputsOfWaits = (world: World): readonly unknown[] => [
   storeOf(world),
   storeSeenByProxy(world),
@@ -49,8 +55,11 @@ const ownersIn = ({ pods }: RunFrames): ReadonlySet<string> =>
     }),
   )
 
-/** Of other objects than Pods and nodes, only the number of replicas shows in the frames. */
-function concerning(frames: RunFrames): (one: RecordedAct | RecordedWait) => boolean {
+/**
+ * Returns a test of whether the frames show the object of an act or a wait. They show Pods and nodes. Of a workload,
+ * they show only how many Pods it has, so only its scaling and the stabilization window of its autoscaler count.
+ */
+function isShownIn(frames: RunFrames): (one: RecordedAct | RecordedWait) => boolean {
   const pods = new Set(frames.pods.map(({ label }) => label))
   const nodes = new Set(frames.nodes.map(({ label }) => label))
   const owners = ownersIn(frames)
@@ -61,7 +70,10 @@ function concerning(frames: RunFrames): (one: RecordedAct | RecordedWait) => boo
   }
 }
 
-/** Keeps what led to the violation, and then what followed it. Without a violation, it keeps the beginning. */
+/**
+ * Cuts the acts and waits down to `ACTIVITY_LIMITS`. It first keeps those before the violation, the latest first, and
+ * then those after it. Without a violation, it keeps the beginning of the run.
+ */
 export function limitedActivity(
   { acts, waits }: Omit<RunActivity, 'omitted'>,
   { times, violationFrame = 0 }: RunFrames,
@@ -92,7 +104,10 @@ export function watchActivity(start: World): ActivityWatch {
     return waits.push({ ...involvementOf(actor, subject), reason, ...times, endedAt: times.until }) - 1
   }
 
-  /** It is called at the end of an instant, because a wait that ends in the instant in which it began is none. */
+  /**
+   * Records the waits that have begun, and the end of those that are over. It is called only when the clock is about to
+   * advance, because a wait that ends in the instant in which it began is not worth showing.
+   */
   function observeWaits(): void {
     const inputs = inputsOfWaits(latest)
     if (inputs.every((input, index) => input === observedInputs[index])) return
@@ -118,8 +133,8 @@ export function watchActivity(start: World): ActivityWatch {
     },
     finish(frames) {
       observeWaits()
-      const isConcerned = concerning(frames)
-      return limitedActivity({ acts: acts.filter(isConcerned), waits: waits.filter(isConcerned) }, frames)
+      const isShown = isShownIn(frames)
+      return limitedActivity({ acts: acts.filter(isShown), waits: waits.filter(isShown) }, frames)
     },
   }
 }

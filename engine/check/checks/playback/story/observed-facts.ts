@@ -1,4 +1,7 @@
-/** Says what happened in a broken run for which no cause was found. It blames nothing. */
+/**
+ * Says what happened in a broken run for which no cause was found, without blaming anything. If there are too many
+ * Pods, for example, it says which ReplicaSet created them, and how soon after the start of the run.
+ */
 
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import { code, named } from '../../../../diagnosis/text/cause-text.ts'
@@ -8,14 +11,20 @@ import type { Breach, Past, StoryMoment } from '../../causes/words/model.ts'
 import { firstWrite } from '../../causes/words/pods.ts'
 import { MAX_LISTED, objectList, paragraph, say, timeSpan, zh } from '../../causes/words/sentences.ts'
 
-/** The writes of the installation are not recorded, so only an owner reference names the creator of an object from that time. */
+/**
+ * Names the controller that owns the object, or else the client that created it. The writes of the installation are not
+ * recorded, so an object from that time has no known creator unless it has an owner.
+ */
 function creatorOf(past: Past, object: KubeObject): string | undefined {
   const owner = controllerOf(object)
   const actor = firstWrite(past, object, 'created')?.actor
   return owner ? named(owner) : actor && code(actor)
 }
 
-/** The objects have the same creator, and either all or none of them come from the installation. */
+/**
+ * Says who created the objects, and when. They have the same creator, and all or none of them come from the
+ * installation.
+ */
 function creationSentence(past: Past, objects: readonly KubeObject[]): Sentence {
   const times = objects.flatMap((object) => firstWrite(past, object, 'created')?.world.now ?? [])
   const span = times.length > 0 && timeSpan(Math.max(...times) - past.start.now)
@@ -29,7 +38,10 @@ function creationSentence(past: Past, objects: readonly KubeObject[]): Sentence 
     : say(`${list.en} ${objects.length > 1 ? 'were' : 'was'} created ${when.en}.`, `${zh(list)}是${zh(when)}创建的。`)
 }
 
-/** For a surplus, who created the counted objects, and when. Otherwise the last step or fault, and the state that violates the condition. */
+/**
+ * If there are too many objects, it says who created them. Otherwise it repeats the last step or fault, and describes
+ * the state that violates the condition.
+ */
 export function observedFacts(past: Past, breach: Breach, leadUp: readonly StoryMoment[]): Sentence {
   if (breach.type !== 'surplus')
     return paragraph(leadUp.findLast(({ type }) => type !== 'effect')?.sentence, breach.sentence)

@@ -1,10 +1,13 @@
-/** Shortens the words of a story: to the gist of its cause, and for a learner to the sentences without CEL. */
+/**
+ * Simplifies the texts of a story in two ways. `gistOf` shortens a long cause to its first sentence. `withoutCel` drops
+ * the sentences that quote a CEL condition, because a learner in the course has not been taught CEL.
+ */
 import { allNodes, celSource } from '../../../../conditions/functions/syntax.ts'
 import type { RecordedRun, Sentence } from '../../../model/runs/recorded-run.ts'
 import { say, zh } from '../../causes/words/sentences.ts'
 import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 
-/** A full stop within code or within a number ends no sentence. */
+/** Splits an English or Chinese text into sentences. A full stop within code or within a number ends none. */
 const sentencesOf = (text: string): readonly string[] => text.match(/(?:`[^`]*`|.)+?(?:\. |。|$)/gs) ?? []
 
 /** About two lines under a title. */
@@ -20,6 +23,10 @@ export function gistOf(cause: Sentence): Sentence | undefined {
 
 const BROKEN = say('The promise is broken.', '承诺被打破了。')
 
+/**
+ * Removes each sentence that quotes a part of a condition. A text that would be left empty becomes "The promise is
+ * broken."
+ */
 export function withoutCel(run: RecordedRun, expectations: readonly Expectation[]): RecordedRun {
   const quoted = expectations
     .flatMap(conditionsOf)

@@ -1,4 +1,7 @@
-/** Tells when a condition held again, and credits that to the change which it read. */
+/**
+ * Writes the last moment of a story, in which the violated condition holds again, and says which change brought that
+ * about. For example, it says that a new Pod of `web` is ready, and that the condition holds again after 12 seconds.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
@@ -26,7 +29,10 @@ import {
 } from '../../causes/words/sentences.ts'
 import type { Expectation } from '../../file/check-file.ts'
 
-/** After a deadline, the time since the violation is only the end of the wait. */
+/**
+ * Says how long the recovery took. A `when` is violated only at its deadline, so it also gets the time since its
+ * trigger.
+ */
 function recoverySentence(delay: Millis, expectation: Expectation | undefined): Sentence {
   const time = timeSpan(delay)
   if (expectation?.is !== 'when')
@@ -41,6 +47,7 @@ function recoverySentence(delay: Millis, expectation: Expectation | undefined): 
 /** The rules of a Service and the status of a workload follow their Pods within this time. */
 const PROPAGATION: Millis = seconds(3)
 
+/** Describes the Pods that serve in `world` and did not in `before`. Undefined if there are none. */
 function returnedPods(before: World, world: World, { workloads }: Past): Scene | undefined {
   const earlier = servingPods(before, workloads).map(({ metadata }) => metadata.uid)
   const returned = servingPods(world, workloads).filter(({ metadata }) => !earlier.includes(metadata.uid))
@@ -52,6 +59,9 @@ function returnedPods(before: World, world: World, { workloads }: Past): Scene |
   }
 }
 
+/**
+ * Says that the object is gone, has completed, or has another value in this field. Undefined if none of that happened.
+ */
 function changeSentence(before: World, world: World, { object, field }: ObjectField): Sentence | undefined {
   const old = storedObject(storeOf(before), object)
   const current = storedObject(storeOf(world), object)
@@ -74,22 +84,42 @@ function changeAmong(before: World, world: World, fields: readonly ObjectField[]
   return undefined
 }
 
-export function recoveryMoments(
+/**
+ * Finds the change that ended the violation. A Service or a status follows its Pods with a delay, so if Pods were
+ * lacking, it looks a few seconds back. Any other change takes effect at once.
+ */
+function changeBehindRecovery(
   watch: PastWatch,
   { past, breach, cause }: ExplainedRun,
+  recoveredAt: Millis,
+  world: World,
+): Scene | undefined {
+  const { type, fields = [], objects } = breach
+  const lackedPods = type === 'requests' || (type === 'shortage' && objects[0]?.kind !== 'Job')
+  if (lackedPods) {
+    const secondsBefore = watch.worldAt(recoveredAt - PROPAGATION, past.world)
+    const blamedFields = cause.object && cause.field ? [{ object: cause.object, field: cause.field }] : []
+    const change = returnedPods(secondsBefore, world, past) ?? changeAmong(secondsBefore, world, blamedFields)
+    if (change) return change
+  }
+  const justBefore = watch.worldAt(recoveredAt - 1, past.world)
+  return changeAmong(justBefore, world, [...fields, ...objects.map((object) => fieldOf(object))])
+}
+
+/**
+ * Returns the moment of the recovery. There is none if the condition never held again, if the cluster kept changing
+ * (`unrest`), or if the violation follows from the configuration alone, as a forbidden permission does (`rule`).
+ */
+export function recoveryMoments(
+  watch: PastWatch,
+  run: ExplainedRun,
   recoveredAt: Millis | undefined,
   expectation: Expectation | undefined,
 ): readonly StoryMoment[] {
-  const { type, fields = [], objects } = breach
-  if (type === 'rule' || type === 'unrest' || recoveredAt === undefined) return []
+  const { past, breach } = run
+  if (breach.type === 'rule' || breach.type === 'unrest' || recoveredAt === undefined) return []
   const world = watch.worldAt(recoveredAt, past.world)
-  const earlier = (time: Millis): World => watch.worldAt(recoveredAt - time, past.world)
-  const blamed = cause.object && cause.field ? [{ object: cause.object, field: cause.field }] : []
-  const lacksPods = type === 'requests' || (type === 'shortage' && objects[0]?.kind !== 'Job')
-  const change =
-    (lacksPods
-      ? (returnedPods(earlier(PROPAGATION), world, past) ?? changeAmong(earlier(PROPAGATION), world, blamed))
-      : undefined) ?? changeAmong(earlier(1), world, [...fields, ...objects.map((object) => fieldOf(object))])
+  const change = changeBehindRecovery(watch, run, recoveredAt, world)
   const sentence = paragraph(change?.sentence, recoverySentence(recoveredAt - past.world.now, expectation))
   return [{ type: 'recovery', world, sentence, subjects: change?.subjects ?? [] }]
 }

@@ -1,6 +1,11 @@
 /**
- * Tells a run in a few moments, in English and Chinese. `causes/` says what is wrong and why, and `events.ts` chooses what led there.
- * The commands of steps are quoted, so the caller masks the secrets in them.
+ * Tells the story of a run for the player, as a few moments with a sentence each, in English and Chinese.
+ *
+ * A broken run has four kinds of moments. For example: `web` has one Pod, on node-1 (the start). node-1 is drained (the
+ * lead-up, which `events.ts` chooses). Requests fail (the violation, which `causes/` explains). A new Pod is ready (the
+ * recovery, from `recovery.ts`). A run that holds has a start, a lead-up and an end.
+ *
+ * The commands of steps are quoted, so the caller must mask the secrets in them.
  */
 
 import type { KubeObject } from '../../../../api/object.ts'
@@ -11,7 +16,7 @@ import { counted } from '../../../../std/plural.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
 import type { Cure, Sentence } from '../../../model/runs/recorded-run.ts'
 import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { explainRun, involvedIn, type RunFailure } from '../../causes/find-cause.ts'
+import { type ExplainedRun, explainRun, involvedIn, type RunFailure } from '../../causes/find-cause.ts'
 import type { PastWatch } from '../../causes/watch.ts'
 import { statedCause } from '../../causes/words/causes.ts'
 import type { Breach, Past, StoryMoment } from '../../causes/words/model.ts'
@@ -54,6 +59,9 @@ export interface Story {
 
 const MAX_SUBJECTS = 8
 
+/**
+ * Says where the Pods of at most two workloads run at the start. Workloads that change during the run are preferred.
+ */
 function startMoment({ start, workloads, writes }: Past, breach?: Breach): StoryMoment {
   const changed = new Set(writes.map(({ world, object }) => shortTitle(topWorkloadOf(world, object))))
   const isChanged = (workload: KubeObject): number => Number(changed.has(shortTitle(workload)))
@@ -73,7 +81,10 @@ function startMoment({ start, workloads, writes }: Past, breach?: Breach): Story
   }
 }
 
-/** What a workload that lost Pods had left at its worst moment. */
+/**
+ * Says how close a run that held came to failing: how many ready Pods the first disrupted workload had at its worst
+ * moment.
+ */
 function marginSentence({ writes, actions, workloads, world }: Past): Sentence | undefined {
   const stopped = writes.find(
     ({ object, detail }) =>
@@ -108,7 +119,7 @@ function heldMoments(watch: PastWatch, { expectations = [], isUndecided }: RunOu
   return [startMoment(past), ...leadUpOf(past), { type: 'end', world, sentence, subjects: [] }]
 }
 
-/** The rules of a Service follow its Pods with a delay. */
+/** Explains why requests still fail at a deadline although a Pod is ready: a Service follows its Pods with a delay. */
 function justReadySentence(
   { world, workloads, writes }: Past,
   breach: Breach,
@@ -139,44 +150,53 @@ function deadlineSentence(violation: Violation | undefined): Sentence | undefine
   return say(`The deadline of ${time.en} has passed.`, `${zh(time)}的期限已过。`)
 }
 
+/**
+ * Describes the moment of the violation.
+ * @param triggers The events of the lead-up that are told as a part of this moment.
+ */
+function violationMoment(
+  { past, breach, stage, cause }: ExplainedRun,
+  triggers: readonly StoryMoment[],
+  deadline: Sentence | undefined,
+): StoryMoment {
+  const { world } = past
+  const blamed = cause.object ? [fieldSubject(world, cause.object, cause.field)] : []
+  const lacksPods = ['shortage', 'requests'].includes(breach.type) && !stage?.load
+  const troubled = troubledPods(world, lacksPods ? past.workloads : [])
+  // A trigger has already said what is wrong with a single Pod.
+  const describesPods = triggers.length === 0 || troubled.subjects.length > 1
+  const sentence = paragraph(
+    ...triggers.map((trigger) => trigger.sentence),
+    deadline ?? lateReportSentence(past),
+    breach.sentence,
+    justReadySentence(past, breach, deadline !== undefined),
+    stage ? stageSentence(stage) : describesPods && troubled.sentence,
+  )
+  const subjects = [...(cause.subjects ?? []), ...blamed, ...breach.subjects, ...troubled.subjects]
+  return { type: 'violation', world, sentence, subjects }
+}
+
 function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
   const run = explainRun(watch, outcome)
-  const { past, breach, stage, cause } = run
-  const { world } = past
-  const deadline = deadlineSentence(outcome.violation)
-  const blamed = cause.object ? [fieldSubject(world, cause.object, cause.field)] : []
+  const { past, breach, cause } = run
   const isAboutPods = breach.type !== 'rule' || breach.objects.length > 0
   const leadUp = leadUpOf(isAboutPods ? past : { ...past, writes: [] })
-  const trigger = leadUp.filter(
-    (moment) => moment.type === 'effect' && moment.world.factCount === world.factCount && !deadline,
-  )
-  const troubled = troubledPods(
-    world,
-    ['shortage', 'requests'].includes(breach.type) && !stage?.load ? past.workloads : [],
-  )
-  const violated: StoryMoment = {
-    type: 'violation',
-    world,
-    sentence: paragraph(
-      ...trigger.map(({ sentence }) => sentence),
-      deadline ?? lateReportSentence(past),
-      breach.sentence,
-      justReadySentence(past, breach, deadline !== undefined),
-      stage ? stageSentence(stage) : (trigger.length === 0 || troubled.subjects.length > 1) && troubled.sentence,
-    ),
-    subjects: [...(cause.subjects ?? []), ...blamed, ...breach.subjects, ...troubled.subjects],
-  }
+  const deadline = deadlineSentence(outcome.violation)
+  // An event that broke the condition at once is told with the violation. A missed deadline has no such event.
+  const isTrigger = ({ type, world }: StoryMoment): boolean =>
+    !deadline && type === 'effect' && world.factCount === past.world.factCount
+  const moments = [
+    startMoment(past, breach),
+    ...leadUp.filter((moment) => !isTrigger(moment)),
+    violationMoment(run, leadUp.filter(isTrigger), deadline),
+    ...recoveryMoments(watch, run, outcome.recoveredAt, outcome.violation?.monitor.expectation),
+  ]
+
   const isUnknown = cause.type === 'unknown'
   const stated = isUnknown ? observedFacts(past, breach, leadUp) : statedCause(cause)
   const shortCause = cause.gist ? statedCause({ ...cause, sentence: cause.gist }) : !isUnknown && gistOf(stated)
-  const earlier = leadUp.filter((moment) => !trigger.includes(moment))
   return {
-    moments: [
-      startMoment(past, breach),
-      ...earlier,
-      violated,
-      ...recoveryMoments(watch, run, outcome.recoveredAt, outcome.violation?.monitor.expectation),
-    ],
+    moments,
     cause: stated,
     ...(shortCause && { shortCause }),
     runCause: cause,

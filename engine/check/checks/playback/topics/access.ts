@@ -1,4 +1,10 @@
-/** Describes a grant from a subject to a resource, and a request that the API server should have refused. */
+/**
+ * Draws two topics about permissions for the player (see `topic.ts`).
+ *
+ * A condition with `can` becomes a chain of three boxes, such as the ServiceAccount `ci`, the Role that its binding
+ * grants, and the resource `secrets`. A step with `refused` that the API server did not refuse becomes a client with a
+ * link to the API server.
+ */
 
 import type { Attributes, BindingObject } from '../../../../apiserver/rbac.ts'
 import { policyOf } from '../../../../cluster/rbac-policy.ts'
@@ -24,7 +30,7 @@ function grantPart(binding: BindingObject | undefined, isGranted: boolean): Part
   }
 }
 
-/** The binding may name a group to which the subject belongs. */
+/** Labels the link to the binding with a group, if the subject gets the permission only as a member of that group. */
 function groupWords(grant: Grant | undefined, query: AccessQuery): Sentence | undefined {
   if (!grant) return undefined
   const { kind, name } = grant.binding.subjects![grant.subject]!
@@ -41,7 +47,11 @@ const resourcePart = ({ resource, subresource, path, name, namespace }: Attribut
   text: wanted ? say('must be allowed', '必须允许') : say('must be denied', '必须拒绝'),
 })
 
-/** For `can`. While a ban is broken in another way than the one that it names, that way is shown. */
+/**
+ * The topic of `can`. If the permission must be denied and is, but the subject has a variant of it that breaks the ban
+ * too (`grantedVariantsOf`), that variant is drawn instead.
+ * @param wanted Whether the permission must be granted.
+ */
 export function accessTopic(query: AccessQuery, wanted: boolean): Topic {
   const { kind, key } = subjectAt({ namespace: 'default', ...query.subject })
   const subject = `${kind} ${key}`
@@ -78,7 +88,7 @@ export function accessTopic(query: AccessQuery, wanted: boolean): Topic {
   }
 }
 
-/** The request is sent in the frame `sentAt`. */
+/** The topic of a request that should have been refused. It is drawn as idle until the frame `sentAt`. */
 export const refusalTopic =
   ({ verb, resource, name, impersonated, error }: UnrefusedRequest, sentAt: number): Topic =>
   ({ frame }) => {

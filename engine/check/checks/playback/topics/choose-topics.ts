@@ -1,4 +1,11 @@
-/** Derives the topics of a run from the questions in its conditions, and from the objects that violate one. */
+/**
+ * Chooses the topics (see `topic.ts`) that fit an expectation and its violation. They come from three sources:
+ *
+ * - `conditionTopics` reads the functions that the condition calls. For example, `reaches` gets a client and its
+ *   connection.
+ * - `breachTopics` draws the objects that violate it, such as a Deployment with its wrong field.
+ * - `causeTopics` draws what the cause blames, such as a NetworkPolicy.
+ */
 
 import { podTemplatePathOf } from '../../../../api/pod-template.ts'
 import type { World } from '../../../../cluster/world.ts'
@@ -30,9 +37,10 @@ import { diskTopic } from './disks.ts'
 import { culpritTopic, lackTopic, objectTopic } from './objects.ts'
 import { partIdFor, type Topic } from './topic.ts'
 
-/** Of one expectation, and of the objects that violate it. */
+/** The most topics that each of the three sources may add. */
 const MAX_TOPICS = 3
 
+/** The topic for one call of a function, if that function has one. */
 function callTopics(call: Call, test: SingleTest): readonly Topic[] {
   const { scope, wanted } = test
   const { snapshot, celEnvironment } = scope
@@ -67,6 +75,10 @@ const soughtName = (node: Node): string | undefined =>
     ? stringLiteral(node.args[1])
     : undefined
 
+/**
+ * A test that looks for an object by its name, as in `configmaps.exists(c, c.metadata.name == 'sale')`, gets a box for
+ * it.
+ */
 function testTopics(test: SingleTest): readonly Topic[] {
   const { node, scope } = test
   if (node.kind === 'call') return callTopics(node, test)
@@ -77,12 +89,12 @@ function testTopics(test: SingleTest): readonly Topic[] {
 }
 
 /**
- * Of the tests of a list's items, only those that fail in `snapshot` count, if any do. What a `when` requires is its
- * subject.
+ * Returns the topics for the functions that the condition calls. For a `when`, that condition is its `then`.
  *
- * `answers` and measurements of traffic show the route of the requests. `reaches`, `clients` and `destinations` show
- * the client and its connection. `can` and `permissions` show the subject, the role and the resource. `lostData` shows
- * the storage of each replica. A number is shown together with its required value.
+ * `answers` shows the route of a request. `reaches`, `clients` and `destinations` show a client and its connection.
+ * `can` and `permissions` show the subject, the role and the resource. `lostData` shows the storage of each replica.
+ *
+ * If a macro tests each item of a list, and some tests fail in `snapshot`, the items that pass are left out.
  */
 export function conditionTopics(expectation: Expectation, snapshot: Snapshot): readonly Topic[] {
   const condition = conditionsOf(expectation).at(-1)
@@ -100,19 +112,23 @@ const subjectOfField = ({ object, field }: ObjectField): MomentSubject => ({
   field: field.map(String),
 })
 
-/** The box of a Pod or a node shows these already. */
+/** Whether the box that every Pod and node has shows this already, as it does for the phase and the conditions. */
 const isShownInPlace = ({ kind, field = [] }: MomentSubject): boolean =>
   (kind === 'Pod' || kind === 'Node') &&
   (field.length === 0 || ['conditions', 'phase', 'deletionTimestamp', 'name'].includes(field[1]!))
 
-/** A text with which a wrong field would pass. A number has its threshold instead. */
+/** A note with the string that a wrong field should have. A number needs none, because its box shows the threshold. */
 function expectedWords(cause: RunCause | undefined): Sentence | undefined {
   const edit = cause?.type === 'wrong-field' ? cause.edits?.[0]?.[0] : undefined
   const value = edit?.type === 'set' && edit.value
   return typeof value === 'string' ? say(`expected: ${value}`, `预期：${value}`) : undefined
 }
 
-/** The objects that violate a condition in `world`, or the kind that it lacks. A connection or a permission has its own topic. */
+/**
+ * Returns a box for each object that violates a condition in `world`, and one for a kind of object that is required and
+ * missing. Failed requests and broken rules get nothing here, because `conditionTopics` draws their connection or
+ * permission.
+ */
 export function breachTopics(breach: Breach, world: World): readonly Topic[] {
   const { type, fields = [], objects, lackingKind = breach.counterpartKind, cause } = breach
   if (type === 'rule' || type === 'requests') return []
@@ -135,12 +151,12 @@ export function breachTopics(breach: Breach, world: World): readonly Topic[] {
   ]
 }
 
-/** What a cause blames beside the workloads, such as a quota or a policy. */
+/** Returns boxes for what a cause blames, such as a ResourceQuota. Workloads, Pods and nodes are drawn anyway. */
 export function causeTopics({ object, field = [], subjects = [], effect }: RunCause, world: World): readonly Topic[] {
-  const isBeside = ({ kind }: MomentSubject): boolean => !podTemplatePathOf(kind) && kind !== 'Pod' && kind !== 'Node'
+  const needsBox = ({ kind }: MomentSubject): boolean => !podTemplatePathOf(kind) && kind !== 'Pod' && kind !== 'Node'
   const blamed = object ? [subjectOfField({ object, field })] : []
   return [
-    ...blamed.filter(isBeside).map((subject) => culpritTopic(subject, world, effect)),
-    ...subjects.filter(isBeside).map((subject) => objectTopic(subject)),
+    ...blamed.filter(needsBox).map((subject) => culpritTopic(subject, world, effect)),
+    ...subjects.filter(needsBox).map((subject) => objectTopic(subject)),
   ].slice(0, MAX_TOPICS)
 }

@@ -1,4 +1,8 @@
-/** Describes a connection that must be open or blocked. */
+/**
+ * Draws a connection that must be open or blocked, as a topic for the player (see `topic.ts`). For
+ * `!reaches('app=web', 'db:5432')`, that is a client with the words "must not get through", and a link to the Service
+ * `db` that says whether port 5432 is open.
+ */
 import type { Pod } from '../../../../api/types.generated.ts'
 import type { ConnectionList } from '../../../../conditions/allowed/allow-list.ts'
 import { clientAt, wrongListedConnection } from '../../../../conditions/allowed/connections.ts'
@@ -21,6 +25,7 @@ import type { Topic } from './topic.ts'
 
 type Words = Pick<PartState, 'caption' | 'title'>
 
+/** Names a client by its workload. A Pod that does not exist, but that could be created, is named by its labels. */
 function possibleClientWords({ world }: Snapshot, { pod, object, newNamespaceLabels }: PossibleClient): Words {
   if (object) {
     const { kind, key } = subjectFor(topWorkloadOf(world, object))
@@ -41,6 +46,10 @@ const requirementOf = (wanted: boolean): Sentence =>
 const portWords = (port: number | string, isOpen: boolean): Sentence =>
   isOpen ? say(`port ${port} is open`, `端口${port}畅通`) : say(`port ${port} is blocked`, `端口${port}被阻止`)
 
+/**
+ * The link from the client, which says why a connection fails. A `Probe` is a test of a connection, and not the
+ * kubelet's.
+ */
 function linkOfProbe(
   { destination, test }: Probe,
   { world }: Snapshot,
@@ -56,7 +65,10 @@ function linkOfProbe(
   return { type: 'failing', text: say(`no answer on port ${port}`, `端口${port}无响应`) }
 }
 
-/** While a ban is broken, it is one that gets through. No single Pod stands for a selector such as `app!=web`. */
+/**
+ * Chooses the Pod to draw as the client. While a ban is broken, it is one that gets through. Otherwise it is the first
+ * that the selector matches. Undefined for a selector such as `app!=web`, for which no single Pod can stand.
+ */
 function clientOfProbe(
   { clients, test, findOpenPaths }: Probe,
   snapshot: Snapshot,
@@ -70,7 +82,7 @@ function clientOfProbe(
   return pod && !onlyExcludes(clients!) ? { pod, object: pod } : undefined
 }
 
-/** For `reaches`. */
+/** The topic of `reaches`. `wanted` is false if the connection must be blocked. */
 export const reachTopic =
   (probe: Probe, wanted: boolean): Topic =>
   ({ snapshot, wrongStatus }) => {
@@ -100,7 +112,9 @@ export const reachTopic =
     }
   }
 
-/** For `clients` and `destinations`: the first connection by which the cluster differs from the list. */
+/**
+ * The topic of `clients` and `destinations`. It draws the first connection by which the cluster differs from the list.
+ */
 export const listedConnectionTopic =
   (list: ConnectionList): Topic =>
   ({ snapshot, wrongStatus: status }) => {

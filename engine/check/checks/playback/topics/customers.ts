@@ -1,4 +1,8 @@
-/** Describes what customers get: from a single request, or from a source of traffic. */
+/**
+ * Draws a customer and the route of its requests, as a topic for the player (see `topic.ts`). The box of the customer
+ * says what it gets: "Error 503" for a single request of `answers`, for example, or the share that fails for a source
+ * of traffic.
+ */
 import type { World } from '../../../../cluster/world.ts'
 import { isUrl } from '../../../../conditions/connections/connections.ts'
 import { testGraphOf, testSourceOf } from '../../../../conditions/connections/requests.ts'
@@ -13,6 +17,7 @@ import { untranslated } from '../properties/phrases.ts'
 import { describeRoute, REASON_WORDS } from './routes.ts'
 import type { Description, Topic } from './topic.ts'
 
+/** Puts the box of a customer above a route, with a link to each place where the route begins. */
 function withCustomer(
   id: string,
   state: Omit<PartState, 'kind' | 'row'>,
@@ -27,7 +32,8 @@ function withCustomer(
   }
 }
 
-function outcomeWords({ test }: Probe, world: World): Sentence | undefined {
+/** Says how a request fails. Undefined if it succeeds with every endpoint. */
+function failureWords({ test }: Probe, world: World): Sentence | undefined {
   const { successes, failures } = test(world)
   if (successes > 0) return failures.length > 0 ? say('Some errors', '部分请求失败') : undefined
   const { status, via } = failures[0]?.cause ?? {}
@@ -35,7 +41,7 @@ function outcomeWords({ test }: Probe, world: World): Sentence | undefined {
   return via?.length ? say('An error', '错误') : say('No answer', '没有响应')
 }
 
-/** For `answers`. `wanted` is false if the destination must not answer. */
+/** The topic of `answers`. `wanted` is false if the destination must not answer. */
 export const answerTopic =
   (probe: Probe, wanted = true): Topic =>
   ({ snapshot, wrongStatus }) => {
@@ -43,7 +49,7 @@ export const answerTopic =
     const { destination } = probe
     const source = testSourceOf(destination, undefined)
     const route = describeRoute(snapshot, testGraphOf(world, source), source, serviceOf(world, destination, undefined))
-    const failure = outcomeWords(probe, world)
+    const failure = failureWords(probe, world)
     // Only a whole URL can be masked, so its path is never shown alone.
     const address = /^https?:\/\/[^/]*\/./.test(destination) ? untranslated(destination) : undefined
     const ifAnswered = wanted ? 'good' : wrongStatus
@@ -79,7 +85,7 @@ function trafficWords(
 /** A server counts as slow if it takes at least this share of a latency that is too high. */
 const SLOW_SHARE = 1 / 3
 
-/** `url` is where the source sends its requests. */
+/** The topic of a source of traffic. If `isAboutLatency`, it marks the slow servers while the expectation is broken. */
 export const trafficTopic =
   (
     track: Track<SourceState>,

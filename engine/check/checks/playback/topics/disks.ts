@@ -1,4 +1,8 @@
-/** Describes where each replica of a workload keeps a directory, and whether its data is still there. */
+/**
+ * Draws the topic of `lostData` for the player (see `topic.ts`): where each replica of a workload keeps a directory,
+ * and whether its data is still there. For example, a Pod that kept `/data` in an emptyDir and was replaced gets a box
+ * that says "data lost".
+ */
 import type { PersistentVolume } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { type ReplicaData, replicaDataOf, storageOf } from '../../../../conditions/functions/lost-data.ts'
@@ -20,7 +24,10 @@ function mediumWords({ storage, pod: { spec } }: ReplicaData): Sentence {
   return untranslated(storage.medium === 'emptyDir' ? 'emptyDir' : storage.mount.name)
 }
 
-/** Under the caption "hostPath on node-1", the path is the node's, and not the container's. */
+/**
+ * The directory on the node, for a hostPath volume. The container's path would mislead under the caption "hostPath on
+ * node-1".
+ */
 function hostPathOf({ server }: World, { storage, pod }: ReplicaData): string | undefined {
   if (storage.medium !== 'hostPath') return undefined
   const bound = getObject(server.store, 'persistentvolumes', storage.claim?.spec?.volumeName ?? '')
@@ -45,7 +52,8 @@ export const diskTopic =
     const describe = (replica: ReplicaData): Description => {
       const { workload, pod, storage, isLost } = replica
       const id = `Volume ${partIdFor(storage.medium === 'claim' ? storage.claim : pod)} ${directory}`
-      const users = podsOfWorkloads(world, [workload]).filter((other) => {
+      // A replacement is linked to the volume if it mounts the same claim, and with a broken link if the data is lost.
+      const replacements = podsOfWorkloads(world, [workload]).filter((other) => {
         if (originals.includes(partIdFor(other))) return false
         const used = storageOf(world, other, container, directory)
         const hasSameClaim =
@@ -58,7 +66,7 @@ export const diskTopic =
       const words = { caption: mediumWords(replica), title, text: dataWords(replica) }
       return {
         parts: [{ id, kind: 'Volume', row: 'bottom', ...words, status: isLost ? 'bad' : 'good' }],
-        links: [pod, ...users].map(
+        links: [pod, ...replacements].map(
           (user): LinkState => ({ from: partIdFor(user), to: id, type: isLost ? 'broken' : 'mount' }),
         ),
       }

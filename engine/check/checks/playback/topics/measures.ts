@@ -1,4 +1,8 @@
-/** Describes the number that decides a property, beside its threshold. */
+/**
+ * Draws the number that decides an expectation, as a topic for the player (see `topic.ts`). For `pods.size() <= 3`,
+ * that is a box with the present number of Pods and the words "must be at most 3". While the number is too high, the
+ * box has a link to each Pod that it counts.
+ */
 import type { PropertyTrack, Sentence, Threshold } from '../../../model/runs/recorded-run.ts'
 import { isWithin, measureOf } from '../../../model/runs/run-measure.ts'
 import type { Breach } from '../../causes/words/model.ts'
@@ -20,20 +24,24 @@ const CHINESE_BOUNDS = {
 const thresholdWords = ({ type, text }: Threshold): Sentence =>
   say(`must be ${type} ${text}`, `应${CHINESE_BOUNDS[type]}${text}`)
 
-/** With more, their links would hide them. */
+/** The most objects that the box has links to. More links would hide the objects. */
 const MAX_LINKED = 6
 
-/** Failed requests need none, because their client shows them. It points at the objects that make it wrong. */
+/**
+ * Returns one topic, or none if the expectation has no number. Failed requests need none, because their customer shows
+ * them.
+ */
 export function measureTopics(property: PropertyTrack, breach?: Breach): readonly Topic[] {
   const measure = measureOf(property)
   if (!measure || measure.unit === 'requests' || measure.unit === 'share') return []
   const { label: caption, threshold, points } = measure
   const changes = points.filter(({ value }, index) => value !== points[index - 1]?.value)
-  const ofUnrest = breach?.type === 'unrest' ? say('must settle', '应稳定下来') : undefined
-  const text = threshold ? thresholdWords(threshold) : ofUnrest
+  const mustSettle = breach?.type === 'unrest' ? say('must settle', '应稳定下来') : undefined
+  const text = threshold ? thresholdWords(threshold) : mustSettle
   const surplus = breach?.type === 'surplus' || breach?.type === 'state' ? breach.objects.map(partIdFor) : []
-  // Two Pods of one name cannot be told apart by it.
-  const counted = surplus.length <= Math.min(MAX_LINKED, new Set(surplus).size) ? surplus : []
+  // A link could not tell two Pods with the same name apart.
+  const hasDistinctNames = new Set(surplus).size === surplus.length
+  const counted = hasDistinctNames && surplus.length <= MAX_LINKED ? surplus : []
   const id = `Measure ${caption.en}`
   const topic: Topic = ({ frame, wrongStatus }) => {
     const shown = changes.filter((point) => point.frame <= frame).slice(threshold ? -1 : -SHOWN_VALUES)

@@ -1,4 +1,8 @@
-/** Describes an object that a condition is about: whether it exists, how far it has come, and the field that matters. */
+/**
+ * Draws an API object as a topic for the player (see `topic.ts`). Its box shows the field that matters, such as
+ * `replicas: 1`. If there is no such field, it shows how far the object has come, such as "2 of 3 Pods available" or
+ * "does not exist".
+ */
 import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import { resourceNameOf } from '../../../../api/schema-table.ts'
@@ -60,12 +64,16 @@ function stateWords(world: World, subject: MomentSubject): Sentence {
   return subject.detail ? untranslated(subject.detail) : progressWords(world, object)
 }
 
-/** The object counts as wrong whenever it is as in the world `wrongIn`. The field of a Pod or a node gets a box that points at it. */
+/**
+ * Returns the topic of one object. A Pod or a node is drawn anyway, so its field gets a separate box with a link to it.
+ * @param wrongIn The world of the violation. The box is marked as wrong in each frame in which it has the same text as
+ *   there.
+ */
 export function objectTopic(subject: MomentSubject, wrongIn?: World, note?: Sentence): Topic {
   const { kind, key } = subject
   const id = kind === 'Service' && subject.field?.length ? `Field of Service ${key}` : `${kind} ${key}`
   const wrong = wrongIn && stateWords(wrongIn, subject)
-  const isDrawn = kind === 'Pod' || kind === 'Node'
+  const isDrawnAnyway = kind === 'Pod' || kind === 'Node'
   return ({ snapshot: { world }, wrongStatus }) => {
     const text = stateWords(world, subject)
     const otherwise = text === ABSENT ? 'gone' : undefined
@@ -73,14 +81,17 @@ export function objectTopic(subject: MomentSubject, wrongIn?: World, note?: Sent
     const names = { caption: untranslated(kind), title: untranslated(asCode(key)) }
     return {
       parts: [
-        { id, kind: isDrawn || kind === 'Service' ? 'Field' : kind, row: 'middle', ...names, text, note, status },
+        { id, kind: isDrawnAnyway || kind === 'Service' ? 'Field' : kind, row: 'middle', ...names, text, note, status },
       ],
-      links: isDrawn && text !== ABSENT ? [{ from: id, to: key, type: 'reference', status }] : [],
+      links: isDrawnAnyway && text !== ABSENT ? [{ from: id, to: key, type: 'reference', status }] : [],
     }
   }
 }
 
-/** The object that a cause blames. While it is as in the world `wrongIn`, it says its `effect`, and points at what it breaks. */
+/**
+ * Returns the topic of the object that a cause blames. While it is marked as wrong, its box shows `effect`, and
+ * `topic-tracks.ts` links it to what it breaks.
+ */
 export function culpritTopic(subject: MomentSubject, wrongIn: World, effect: Sentence | undefined): Topic {
   const topic = objectTopic(subject, wrongIn)
   return (at) => {
@@ -91,7 +102,10 @@ export function culpritTopic(subject: MomentSubject, wrongIn: World, effect: Sen
   }
 }
 
-/** An object of this kind is required, and none fits. `owner` is the ID of the part that needs it. */
+/**
+ * Returns a box that says that an object of this kind is required, and none matches. `owner` is the ID of the part that
+ * needs it.
+ */
 export const lackTopic =
   (kind: string, owner: string | undefined): Topic =>
   ({ wrongStatus: status }) => {

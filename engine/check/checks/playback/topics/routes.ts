@@ -1,4 +1,12 @@
-/** Follows requests from a client through Services to Pods, and on to what those call. Proxies that the drawing lacks are skipped. */
+/**
+ * Draws the route of requests for the topics that have a client (see `topic.ts`). If a customer calls `web`, and `web`
+ * calls `db`, the route is: the Service `web`, its Pods, the Service `db`, and its Pods. Each link says whether
+ * requests flow or fail.
+ *
+ * The route comes from the call graph (`engine/traffic/graph.ts`), in which a branch is one place where a request may
+ * go, and a handler is what a server does with it. A proxy whose Pod is not drawn, such as an Ingress controller, is
+ * skipped.
+ */
 import type { Pod, Service } from '../../../../api/types.generated.ts'
 import { isUrl, parseDestination } from '../../../../conditions/connections/connections.ts'
 import { type Snapshot, visibleObjects } from '../../../../conditions/functions/objects.ts'
@@ -37,7 +45,9 @@ export const REASON_WORDS: Readonly<Record<TrafficReason, Sentence>> = {
   'slow-server': say('slow server', '服务器响应缓慢'),
 }
 
-/** A ready Pod is no endpoint until the proxies have learnt of it. */
+/**
+ * The text of a Service's box. It may have no endpoint despite a ready Pod, until the proxies have learnt of that Pod.
+ */
 function serviceState(selected: number, ready: number, hasNoEndpoint: boolean): Pick<PartState, 'text' | 'status'> {
   if (selected === 0) return { status: 'bad', text: say('no matching Pod', '没有匹配的Pod') }
   if (ready === 0) return { status: 'bad', text: REASON_WORDS['no-endpoints'] }
@@ -81,6 +91,10 @@ interface RouteWalk {
   readonly followed: Set<string | undefined>
 }
 
+/**
+ * Finds the Service that selects the Pod, or that the failure names. One with a cluster IP is preferred to a headless
+ * one.
+ */
 function serviceOfBranch(
   { snapshot }: RouteWalk,
   pod: Pod | undefined,
@@ -105,7 +119,10 @@ function linkFor(from: string, to: string, reason: TrafficReason | undefined): L
   }
 }
 
-/** A route only says where new connections go. With traffic, a server may get no requests, or more than it can serve. */
+/**
+ * Adjusts the link to a server to the traffic: idle if it gets no requests, and `bad` if it is slow or gets more than
+ * it can serve.
+ */
 function withLoad({ loads, slowFrom }: RouteWalk, handler: Handler | undefined, link: LinkState): LinkState {
   if (loads.length === 0 || link.type !== 'flowing') return link
   const load = loads.find((one) => one.server === handler?.server)
@@ -114,7 +131,10 @@ function withLoad({ loads, slowFrom }: RouteWalk, handler: Handler | undefined, 
   return load.rate > load.capacity ? { ...link, status: 'bad' } : link
 }
 
-/** `caller` is the ID of a Pod. Without one, the requests come from the client, which has dialled `entry`. */
+/**
+ * Draws one branch: its Service, the link to its Pod, and then the branches that this Pod calls.
+ * @param caller The ID of the calling Pod. Without one, the requests come from the client, which has dialled `entry`.
+ */
 function describeBranch(walk: RouteWalk, branch: Branch, caller: string | undefined, entry?: Service): Description {
   const { snapshot, graph, sendsRequests, pods, followed } = walk
   const handler = branch.handler === undefined ? undefined : graph.handlers[branch.handler]!
@@ -122,21 +142,24 @@ function describeBranch(walk: RouteWalk, branch: Branch, caller: string | undefi
   const pod = pods.get(server?.pod ?? branch.pod)
   const calls = sendsRequests && handler && !followed.has(branch.handler) ? handler.calls : []
   followed.add(branch.handler)
-  const further = calls
+  const downstream = calls
     .flatMap(({ route }) => graph.routes[route]!)
     .map((next) => describeBranch(walk, next, pod ? partIdFor(pod) : caller))
   const service = entry ?? serviceOfBranch(walk, pod, branch.failure)
-  if (!service) return joinDescriptions(further)
-  const ofServer = server?.hungUntil === undefined ? handler?.failure?.reason : 'hung'
-  const reason = branch.failure?.reason ?? (sendsRequests ? ofServer : undefined)
+  if (!service) return joinDescriptions(downstream)
+  const serverFailure = server?.hungUntil === undefined ? handler?.failure?.reason : 'hung'
+  const reason = branch.failure?.reason ?? (sendsRequests ? serverFailure : undefined)
   const id = partIdFor(service)
   const { parts, links } = describeService(snapshot, service, caller ? 'bottom' : 'middle', reason === 'no-endpoints')
   const toPod = pod && reason !== 'denied' ? [withLoad(walk, handler, linkFor(id, partIdFor(pod), reason))] : []
   const fromCaller = caller ? [linkFor(caller, id, reason)] : []
-  return joinDescriptions([{ parts, links: [...fromCaller, ...toPod, ...links] }, ...further])
+  return joinDescriptions([{ parts, links: [...fromCaller, ...toPod, ...links] }, ...downstream])
 }
 
-/** The first part is where the client's requests enter. */
+/**
+ * Draws the whole route of a source. The first part is where the client's requests enter. Of two links with the same
+ * ends, the first counts, so the links are sorted with the worst first.
+ */
 export function describeRoute(
   snapshot: Snapshot,
   graph: CallGraph,

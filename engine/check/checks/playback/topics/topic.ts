@@ -1,10 +1,18 @@
-/** A topic is one thing that a run is about, such as a connection, a permission or a directory. It is described again for each frame. */
+/**
+ * A topic is one thing that the player draws besides Pods and nodes, such as a connection, a permission or a directory.
+ *
+ * It is a function that takes one frame of a run, and returns the boxes to draw, which are called parts, and the links
+ * between them. For example, the topic of `answers('http://web')` returns a part for the customer, a part for the
+ * Service `web`, and links from the customer through the Service to its Pods.
+ */
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Snapshot } from '../../../../conditions/functions/objects.ts'
 import type { LinkState, PartState } from '../../../model/runs/run-frames.ts'
 import { subjectFor } from '../../causes/words/sentences.ts'
 
-/** Of two parts with one ID, or two links with the same ends, the first counts. */
+/**
+ * What a topic draws in one frame. Of two parts with the same ID, or two links with the same ends, the first counts.
+ */
 export interface Description {
   readonly parts: readonly (PartState & { readonly id: string })[]
   readonly links: readonly LinkState[]
@@ -15,7 +23,10 @@ export interface Description {
 export interface TopicFrame {
   readonly snapshot: Snapshot
   readonly frame: number
-  /** The status of what is not as it should be. It is `bad` only while the property is broken. */
+  /**
+   * The status that a topic gives to whatever is wrong in this frame. It is `bad` while the expectation is broken,
+   * `warning` while it waits for a deadline, and otherwise undefined.
+   */
   readonly wrongStatus: PartState['status']
 }
 
@@ -27,7 +38,7 @@ export const joinDescriptions = (all: readonly Description[]): Description => ({
   culprit: all.find(({ culprit }) => culprit)?.culprit,
 })
 
-/** A Pod or a node has the label of its track as its ID. */
+/** The ID by which a link refers to an object: `Service web`. A Pod or a node has just the label of its track. */
 export function partIdFor(object: KubeObject): string {
   const { kind, key } = subjectFor(object)
   return kind === 'Pod' || kind === 'Node' ? key : `${kind} ${key}`

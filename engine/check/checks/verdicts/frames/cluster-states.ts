@@ -1,4 +1,7 @@
-/** Reads the state of each node and Pod from the cluster, by its label. A label is `web`, or `shop/web` outside the default namespace. */
+/**
+ * Reads from a world how the player should draw each node and Pod, such as cordoned, starting or evicted. The states
+ * are keyed by label, which is `web`, or `shop/web` outside the default namespace.
+ */
 
 import { controllerOf, isDeleting, type KubeObject, keyFor } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
@@ -31,7 +34,7 @@ const labelFor = (namespace: string | undefined, name: string): string =>
 
 const objectLabel = ({ metadata }: KubeObject): string => labelFor(metadata.namespace, metadata.name)
 
-/** Zones are noted only if the nodes differ in them. */
+/** Returns the state of each node. Its zone is noted only if the nodes are in several zones. */
 export function nodeStates(world: World): LabelledStates<NodeState> {
   const nodes = clusterNodes(world)
   const zones = nodes.map(zoneOf)
@@ -63,7 +66,8 @@ function podTypeOf(pod: Pod): PodState['type'] {
   return isFailing ? 'failing' : 'not-ready'
 }
 
-function endingOf(world: World, pod: Pod): PodState['status'] {
+/** Says why a deleted or finished Pod ends, or that it still runs because its node has not heard of the deletion. */
+function endingStatusOf(world: World, pod: Pod): PodState['status'] {
   if (isDeleting(pod) && isOnLostNode(world, pod) && hasRunningContainer(world, pod)) return 'unlisted'
   const reason = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason
   if (!reason) return undefined
@@ -84,8 +88,9 @@ const overloadedPods = memoize((traffic: NonNullable<World['traffic']>): readonl
   ),
 )
 
-function happeningOf(world: World, pod: Pod, { type, restarts, statusText }: PodState): PodState['status'] {
-  if (isDeleting(pod) || isPodTerminal(pod)) return endingOf(world, pod)
+/** Says what is happening to a Pod, including what the API does not show, such as a container that hangs. */
+function detailedStatusOf(world: World, pod: Pod, { type, restarts, statusText }: PodState): PodState['status'] {
+  if (isDeleting(pod) || isPodTerminal(pod)) return endingStatusOf(world, pod)
   if (type === 'failing') return ['Error', 'Unknown'].includes(statusText) ? 'crashed' : undefined
   if (pod.status?.phase !== 'Running') return 'starting'
   if (world.faults.hangs && isHung(world, pod)) return 'hung'
@@ -109,11 +114,14 @@ function podStateOf(world: World, pod: Pod): PodState {
     ...(generateName && owner && controllerOf(pod)?.kind !== 'StatefulSet' && { owner }),
     ...(hash && { revision: `${objectLabel(workload)} ${hash}` }),
   }
-  const status = happeningOf(world, pod, state)
+  const status = detailedStatusOf(world, pod, state)
   return status ? { ...state, status } : state
 }
 
-/** A Pod that still runs after its replacement has taken its name is labelled with its node too. */
+/**
+ * Returns the state of each Pod, including those that still run after the API server has forgotten them. If the
+ * replacement of such a Pod has taken its name, its label also has its node: `db-0 (node-1)`.
+ */
 export function podStates(view: FrameView): LabelledStates<PodState> {
   const stored = visibleObjects(view, 'pods') as readonly Pod[]
   const states = new Map(stored.map((pod) => [objectLabel(pod), podStateOf(view.world, pod)]))
