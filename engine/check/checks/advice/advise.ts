@@ -1,10 +1,16 @@
 /**
- * Gives a broken Check its advice. The cause of the violation points to edits and remedies, and the counterexample is
- * replayed with them. Only a set with which the replay passes becomes the fix, and only if it does more than hide the
- * cause behind more Pods.
+ * Finds the advice for a broken Check, by replaying its failed run with changes to the manifests.
  *
- * A file that a step applies gets the same change for the replay. If a step gets the object from a chart or a
- * kustomization, the change is only suggested, as is all advice about the program, its clients or the nodes.
+ * Suppose that requests fail when a node is drained, because `web` has one replica.
+ *
+ * 1. `leads.ts` turns that cause into leads, such as "give `web` a second replica, spread the Pods and add a budget".
+ * 2. The leads are combined into a few sets of changes, and the failed run is replayed with each set until one passes.
+ * 3. Each change that the passing set does not need is dropped. What remains is the fix.
+ * 4. If that fix only hides the cause behind more Pods, the search starts again without the changes that add Pods.
+ *
+ * If no set passes, the advice says which changes have failed, and which could not be tried. A change cannot be tried
+ * if a step gets its object from a chart or a kustomization. Nor can advice about the program, its clients or the
+ * nodes.
  *
  * A Check gets this advice even without `--find-fixes`. Only the failed run is repeated, so the user should run the
  * whole Check again after the edit.
@@ -40,7 +46,9 @@ import { type LeadRequest, leadsOf } from './leads.ts'
 export type ReplayOutcome =
   | {
       readonly type: 'passed'
+      /** The files of steps that needed the change too. */
       readonly stepFiles: readonly string[]
+      /** Other expectations are still broken, as they were without the change. */
       readonly leavesOthers: boolean
       readonly chance?: ChanceDependentVerdict
       /** Repeats the replay with other programs, and says what the pass depends on. */
@@ -98,6 +106,7 @@ interface Replays {
   readonly isExhausted: () => boolean
 }
 
+/** Replays each set at most once, and counts the replays. */
 function replaysOf({ replay }: AdviceRequest): Replays {
   const outcomes = new Map<string, ReplayOutcome>()
   return {
@@ -121,7 +130,7 @@ function withoutUnneeded(passing: CandidateSet, targets: readonly Target[], repl
   return set
 }
 
-/** Why the catalogue withholds what the lead calls for. */
+/** Says why the catalogue withholds a second replica or a preStop hook that the lead calls for. */
 function declinedOf(lead: Lead, targets: readonly Target[]): readonly string[] {
   const wanted: readonly string[] = [...(lead.remedies ?? []), ...(lead.adjustments ?? []).map(({ type }) => type)]
   if (!lead.workloads || !wanted.some((name) => name === 'replicas' || name === 'pre-stop-sleep')) return []
@@ -131,6 +140,10 @@ function declinedOf(lead: Lead, targets: readonly Target[]): readonly string[] {
     .map(({ message }) => message)
 }
 
+/**
+ * Turns a remedy into what the report prints. If it sets a number in a field that its summary does not name, that is
+ * added.
+ */
 function advisedChangeOf(remedy: TypedRemedy): AdvisedChange {
   const {
     workload,
@@ -145,7 +158,7 @@ function advisedChangeOf(remedy: TypedRemedy): AdvisedChange {
   return { ...advised, field: `${inContainer.join('.')}: ${first.value}` }
 }
 
-/** Undefined if `--fix` would leave the edit to the user. */
+/** The files that `--fix` would write. Undefined if it would leave the edit to the user. */
 function filesToEdit(
   remedies: CandidateSet,
   targets: readonly Target[],
@@ -170,6 +183,10 @@ interface Search {
 /** If the main cause is that the Pods cannot serve their load, more of them remove it. */
 const lacksCapacity = ([main]: readonly Lead[]): boolean => (main?.adjustments ?? []).some((one) => 'pods' in one)
 
+/**
+ * Returns the cause that a passing set only hides, if any. For example, a third replica can let a run pass while a
+ * wrong setting still keeps one Pod from starting.
+ */
 function causeHiddenBy(
   passed: CandidateSet,
   request: AdviceRequest,
@@ -196,47 +213,62 @@ function adviceWithoutMorePods(request: AdviceRequest, search: Search, hidden: R
   return { ...choice, advice: { ...advice, hiddenCause, suggestion: hidden.cure?.en } }
 }
 
-function adviceFrom(request: AdviceRequest, search: Search): Choice {
-  const { targets, leads, sets, replays } = search
-  const passing = sets.find((set) => replays.outcomeOf(set).type === 'passed')
-  if (passing) {
-    const remedies = withoutUnneeded(passing, targets, replays)
-    const hidden = causeHiddenBy(remedies, request, search)
-    if (hidden) return adviceWithoutMorePods(request, search, hidden)
-    const { type: _, programCondition, ...trial } = replays.outcomeOf(remedies) as PassedReplay
-    const onlyIf = programCondition?.()
-    const files = filesToEdit(remedies, targets, request)
-    return { remedies, advice: { ...trial, ...(onlyIf && { onlyIf }), passed: remedies.map(advisedChangeOf), files } }
-  }
+/** Makes the advice from a set with which the replay has passed. */
+function adviceFromPassingSet(passing: CandidateSet, request: AdviceRequest, search: Search): Choice {
+  const { targets, replays } = search
+  const remedies = withoutUnneeded(passing, targets, replays)
+  const hidden = causeHiddenBy(remedies, request, search)
+  if (hidden) return adviceWithoutMorePods(request, search, hidden)
+  const { type: _, programCondition, ...trial } = replays.outcomeOf(remedies) as PassedReplay
+  const onlyIf = programCondition?.()
+  const files = filesToEdit(remedies, targets, request)
+  return { remedies, advice: { ...trial, ...(onlyIf && { onlyIf }), passed: remedies.map(advisedChangeOf), files } }
+}
+
+/** The changes in the sets whose replay has failed, in the order of those sets. */
+function failedChangesOf({ sets, replays }: Search): CandidateSet {
   // If the replay of an edit by itself violates nothing, a larger set has failed because of its other changes.
   const isUnrefuted = (one: TypedRemedy): boolean =>
     one.remedy === 'edit' && replays.outcomeOf([one]).type === 'unknown'
-  const failed = sets
+  return sets
     .filter((set) => replays.outcomeOf(set).type === 'failed')
     .flat()
     .filter((one) => !isUnrefuted(one))
+}
+
+/** Whether the sentence with which the cause describes its cure stands for one of the changes that have failed. */
+const isCureAmong = (failed: CandidateSet, { type }: RunCause, mainLead: Lead): boolean =>
+  failed.some(({ remedy }) =>
+    remedy === 'edit' ? CURE_REPEATS_EDITS.includes(type) : remedy === mainLead.remedies?.[0],
+  )
+
+/** Makes the advice if no set has passed: what is still worth trying, what has failed, and what is withheld. */
+function adviceWithoutPassingSet({ cause: { root } }: AdviceRequest, search: Search): Choice {
+  const { targets, leads, sets, replays } = search
+  const [mainLead = {}] = leads
+  const failed = failedChangesOf(search)
+  // Remedies with the same slot change the same fields, and the strongest of them comes last.
+  const failedRemedies = distinctBy(failed.toReversed(), ({ slot }) => slot).toReversed()
   const isUntried = (set: CandidateSet): boolean =>
     replays.outcomeOf(set).type === 'unknown' && failed.every(({ slot }) => slot !== set[0]!.slot)
-  const remedies = sets.find(isUntried) ?? []
-  const [main = {}] = leads
-  const declined = unique(declinedOf(main, targets))
-  const { type, cure } = request.cause.root
-  // The cure would only repeat an edit or a remedy that is shown, has failed or is withheld.
-  const hasCureFailed = failed.some(({ remedy }) =>
-    remedy === 'edit' ? CURE_REPEATS_EDITS.includes(type) : remedy === main.remedies?.[0],
-  )
-  const isCovered = remedies.length + declined.length > 0 || hasCureFailed
-  // Only the manifests of the steps show whether a scale-down was meant.
-  const suggestion = (type === 'scaled-down' && main.suggestion) || cure?.en
-  // The strongest form of each remedy comes last.
-  const failedRemedies = distinctBy(failed.toReversed(), ({ slot }) => slot).toReversed()
+  const untried = sets.find(isUntried) ?? []
+  const declined = unique(declinedOf(mainLead, targets))
+
+  // Only the manifests of the steps show whether a scale-down was meant, so the lead knows that better than the cause.
+  const suggestion = (root.type === 'scaled-down' && mainLead.suggestion) || root.cure?.en
+  const wouldRepeatOtherAdvice = untried.length > 0 || declined.length > 0 || isCureAmong(failed, root, mainLead)
   const advice = {
-    untried: remedies.map(advisedChangeOf),
+    untried: untried.map(advisedChangeOf),
     failed: failedRemedies.map(advisedChangeOf),
     declined,
-    suggestion: isCovered && !main.suggestion ? undefined : suggestion,
+    suggestion: wouldRepeatOtherAdvice && !mainLead.suggestion ? undefined : suggestion,
   }
-  return { remedies, failedRemedies, advice }
+  return { remedies: untried, failedRemedies, advice }
+}
+
+function adviceFrom(request: AdviceRequest, search: Search): Choice {
+  const passing = search.sets.find((set) => search.replays.outcomeOf(set).type === 'passed')
+  return passing ? adviceFromPassingSet(passing, request, search) : adviceWithoutPassingSet(request, search)
 }
 
 export function advise(request: AdviceRequest): Advised {

@@ -1,4 +1,7 @@
-/** Words a change of the manifests, with what it achieves. */
+/**
+ * Describes a change of the manifests in English and Chinese, with its purpose and its caveats. For example: "Set
+ * `replicas: 2` in Deployment web, so that other Pods can take over."
+ */
 
 import { code, fullCode, named } from '../../../diagnosis/text/cause-text.ts'
 import { flowYaml } from '../../../std/flow-yaml.ts'
@@ -25,7 +28,7 @@ const PURPOSES: Readonly<Record<string, Sentence>> = {
   PodDisruptionBudget: say('each eviction waits for a replacement', '让每次驱逐都等待替代的Pod就绪'),
 }
 
-/** Only the diff shows a longer one. */
+/** A sentence quotes a value up to this length. A longer one appears only in the diff. */
 const MAX_VALUE_LENGTH = 300
 
 function additionClause({ object }: ObjectAddition, secrets: Secrets): Sentence {
@@ -43,7 +46,10 @@ function additionClause({ object }: ObjectAddition, secrets: Secrets): Sentence 
 const namedManifest = ({ object }: Manifest): string =>
   named({ kind: String(object.kind), name: String(writtenMetadata(object).name) })
 
-/** Both a Job and its Pod template have this field, with different effects, so only the whole path tells them apart. */
+/**
+ * Shortens the path of a field. `activeDeadlineSeconds` keeps its whole path, because both a Job and its Pod template
+ * have it.
+ */
 const fieldText = (path: FieldChange['path']): string =>
   path.at(-1) === 'activeDeadlineSeconds' ? path.join('.') : shortFieldText(path)
 
@@ -67,7 +73,10 @@ function fieldClause({ target, path, value }: FieldChange, secrets: Secrets): Se
   return say(`Set ${setting} in ${title}`, `在${title}中设置${setting}`)
 }
 
-/** The purpose of a setting explains that it is added, or that its number is raised. It does not explain a change of its details. */
+/**
+ * Returns the purpose from `PURPOSES`, if the change adds that setting or raises its number. A change of a detail, such
+ * as the path of an existing readiness probe, has another purpose, and gets none.
+ */
 function purposeOf(change: ObjectChange): Sentence | undefined {
   if (change.type === 'add') return getOwn(PURPOSES, String(change.object.kind))
   const { target, path, value } = change
@@ -92,7 +101,7 @@ function changeSentence(change: ObjectChange, secrets: Secrets): Sentence {
 export const changesSentence = (changes: readonly ObjectChange[], secrets: Secrets): Sentence =>
   paragraph(...changes.map((change) => changeSentence(change, secrets)))
 
-/** The real program may need the former value of these fields, which a replay cannot show. */
+/** Warns that the real program may need the former `nodeSelector` or `mountPath`, which a replay cannot show. */
 function fieldCaveat({ target, path, value }: FieldChange): Sentence | undefined {
   if (value === undefined && path.includes('nodeSelector'))
     return say('Confirm that the Pods work on the other nodes too.', '请确认这些Pod在其他节点上也能正常工作。')

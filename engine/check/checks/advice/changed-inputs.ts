@@ -1,4 +1,10 @@
-/** Makes changes in the inputs of a Check. The files and here-documents of its steps get them too, because a step would otherwise undo them. */
+/**
+ * Applies a fix to the inputs of a Check in memory, so that a run can be replayed with it.
+ *
+ * Suppose that the fix adds a preStop hook to the Deployment `web`, and that a step runs
+ * `kubectl apply -f web-v2.yaml`. That file has another version of the same Deployment, and would take the hook away
+ * again. So each version in the files and here-documents of the steps gets the fix too.
+ */
 
 import { DEFAULT_GRACE_SECONDS } from '../../../kinds/core/pod/lifecycle.ts'
 import { jsonEquals, jsonTextAt } from '../../../std/json-value.ts'
@@ -21,20 +27,30 @@ export interface ChangedInputs {
   readonly stepFiles: readonly string[]
 }
 
-/** A version may have its own probe, or already more replicas than the change asks for. */
+/**
+ * Whether another version of an object should keep its own value at `path` instead of getting the change. If the fix
+ * raises `replicas` from 1 to 2, for example, a version with 1 gets it, and a version with 5 does not.
+ */
 function keepsOwnValue({ object }: Manifest, path: readonly string[], change: FieldChange): boolean {
   const fallback = path.at(-1) === 'terminationGracePeriodSeconds' ? DEFAULT_GRACE_SECONDS : undefined
-  const own = valueAt(object, path) ?? fallback
-  const old = valueAt(change.target.object, change.path) ?? fallback
-  const { value } = change
-  if (jsonEquals(own, old)) return false
-  if (Array.isArray(valueAt(object, path.slice(0, -1)))) return true
-  if (own === undefined || value === undefined) return false
-  if (typeof value !== 'number') return true
-  return value > Number(old ?? 0) ? Number(own) >= value : Number(own) <= value
+  const ownValue = valueAt(object, path) ?? fallback
+  const valueBeforeFix = valueAt(change.target.object, change.path) ?? fallback
+  const fixedValue = change.value
+  if (jsonEquals(ownValue, valueBeforeFix)) return false
+  // The list of this version has something else at that index.
+  const isListItem = Array.isArray(valueAt(object, path.slice(0, -1)))
+  if (isListItem) return true
+  if (ownValue === undefined || fixedValue === undefined) return false
+  // A version keeps a setting of its own, such as another probe.
+  if (typeof fixedValue !== 'number') return true
+  const isRaised = fixedValue > Number(valueBeforeFix ?? 0)
+  return isRaised ? Number(ownValue) >= fixedValue : Number(ownValue) <= fixedValue
 }
 
-/** The same changes for another version of their object. It does not need one whose container it lacks. */
+/**
+ * Translates the changes to another version of their object. A change to a container that this version lacks is left
+ * out.
+ */
 export function changesOfVersion(version: Manifest, changes: readonly ObjectChange[]): readonly FieldChange[] {
   return changes.flatMap((change) => {
     if (change.type !== 'set' || !isVersionOf(version, change.target)) return []
@@ -50,7 +66,10 @@ function changedFile(path: string, text: string, changes: readonly ObjectChange[
   return isChanged ? objects.map((object) => formatYaml(object)).join('---\n') : text
 }
 
-/** The text is a script, or a Check's file with its scripts in indented blocks. */
+/**
+ * Applies the changes to the manifests in here-documents, as in `kubectl apply -f - <<EOF`, and keeps their
+ * indentation. The text is a script, or the whole file of a Check.
+ */
 export const withChangedHereDocuments = (script: string, changes: readonly ObjectChange[]): string =>
   script.replace(HERE_DOCUMENT, (whole, _delimiter, text: string) => {
     const [indent] = /^ */.exec(text)!
@@ -68,7 +87,10 @@ export function changedStep<One>(step: One, changes: readonly ObjectChange[]): O
 
 const BUILT_SOURCE = /^(?:kustomization(?:\.ya?ml)?|Chart\.yaml|.*\.tgz)$/i
 
-/** Undefined if a step gets a changed object from a chart or a kustomization, which are not edited here. */
+/**
+ * Returns the inputs and steps with the changes. Undefined if a field changes and the files of the steps include a
+ * chart or a kustomization, because those are not edited here.
+ */
 export function inputsWithChanges(
   check: CheckFile,
   inputs: LoadedInputs,

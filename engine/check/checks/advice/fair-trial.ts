@@ -23,7 +23,10 @@ const isDisruption = ({ type }: StepEffect): boolean => type === 'disrupts'
 
 const startsPods = ({ type }: StepEffect): boolean => type === 'rolls out' || type === 'scales up'
 
-/** To leave `spec.replicas` to an autoscaler is meant to keep an apply from resetting it. */
+/**
+ * Whether the change is meant to remove this effect. A fix that leaves `spec.replicas` to an autoscaler does so
+ * precisely to keep an apply from scaling the workload down.
+ */
 const isMeantToEnd = ({ type, object }: StepEffect, change: ObjectChange): boolean =>
   type === 'scales down' &&
   change.type === 'set' &&
@@ -32,8 +35,12 @@ const isMeantToEnd = ({ type, object }: StepEffect, change: ObjectChange): boole
   titleOf(change.target) === object
 
 /**
- * The effects of the run without a fix that its trial must have too. A node also runs Pods that have no part in the failure, so only the
- * disruptions of the first list of `suspects` that has any are required. If none has, all are.
+ * Selects the effects of the original run that the trial of a fix must have too.
+ *
+ * A drained node also runs Pods that have no part in the failure, and the trial need not hit those. So `suspects` has
+ * lists of workloads, the most relevant first. Only the disruptions of the first list that has any are required. If no
+ * list has any, all are.
+ * @param before The effects of the run without the fix.
  * @param corrected The titles of the objects that the fix changes only in the manifests of steps.
  */
 export function requiredEffects(
@@ -53,28 +60,34 @@ export function requiredEffects(
   return [...writes.filter((one) => !isDispensable(one)), ...(ofSuspects ?? disruptions)]
 }
 
-function lostIn({ effects }: TrialRun, required: readonly StepEffect[]): readonly StepEffect[] {
+/** The required effects that this run did not have. */
+function missingEffectsIn({ effects }: TrialRun, required: readonly StepEffect[]): readonly StepEffect[] {
   // A rollout or a new number of replicas is a change too.
   const kept = new Set(effects.flatMap((effect) => [effectKey(effect), effectKey({ ...effect, type: 'changes' })]))
   return required.filter((effect) => !kept.has(effectKey(effect)))
 }
 
 /**
- * If the Pods have escaped a disruption, further seeds are tried until the scheduler puts them in its way.
+ * Runs the trial of a fix, and returns `untested` if it passes without one of the required effects.
+ *
+ * Only a disruption depends on where the scheduler has put the Pods. So if nothing else is missing, further seeds are
+ * tried until each disruption has occurred in a run that passes.
  * @param runWith Makes the run with the fix. Its argument is added to the seed.
  */
 export function fairTrial(required: () => readonly StepEffect[], runWith: (offset: number) => TrialRun): TrialResult {
   const first = runWith(0)
   if (first.type === 'failed') return { type: 'failed' }
-  let lost = lostIn(first, required())
-  if (first.type === 'unknown' && lost.every(isDisruption)) return { type: 'unknown' }
-  for (let offset = 1; offset < MAX_SEEDS && lost.length > 0 && lost.every(isDisruption); offset++) {
+  let missing = missingEffectsIn(first, required())
+  if (first.type === 'unknown' && missing.every(isDisruption)) return { type: 'unknown' }
+  const mayOccurWithOtherSeed = (): boolean => missing.length > 0 && missing.every(isDisruption)
+  for (let offset = 1; offset < MAX_SEEDS && mayOccurWithOtherSeed(); offset++) {
     const run = runWith(offset)
-    const stillLost = lostIn(run, lost)
-    if (run.type === 'failed' && stillLost.length < lost.length) return { type: 'failed' }
-    if (run.type === 'passed') lost = stillLost
+    const stillMissing = missingEffectsIn(run, missing)
+    const hasNewDisruption = stillMissing.length < missing.length
+    if (run.type === 'failed' && hasNewDisruption) return { type: 'failed' }
+    if (run.type === 'passed') missing = stillMissing
   }
-  return lost[0] ? { type: 'untested', lost: lost[0] } : { type: 'passed' }
+  return missing[0] ? { type: 'untested', lost: missing[0] } : { type: 'passed' }
 }
 
 /** Completes "With the fix, …". */

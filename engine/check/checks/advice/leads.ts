@@ -1,4 +1,11 @@
-/** Turns the cause of a broken run into leads: its own edits, and then the remedies of the catalogue that treat it. */
+/**
+ * Turns the cause of a broken run into leads. A lead names changes that are worth a replay, and `advise.ts` tries them
+ * in order. There are three kinds:
+ *
+ * 1. The edits that the cause itself proposes, such as the right `targetPort` for a Service.
+ * 2. The remedies of the catalogue (`fixes/remedies/`) that treat such a cause, such as a second replica after a drain.
+ * 3. Supporting remedies, without which those often do not work, such as spreading the two replicas over nodes.
+ */
 
 import type { Edit } from '../../../diagnosis/model/edit.ts'
 import { jsonAtPath, jsonEquals, jsonMapAt } from '../../../std/json-value.ts'
@@ -25,7 +32,10 @@ export interface LeadRequest {
 
 const MAX_EDIT_SETS = 3
 
-/** Undefined if no manifest has the object. Of the versions that need the edit, the one in the file of the cause is changed. */
+/**
+ * Finds the manifest to which an edit of a cause applies. Undefined if no manifest has the object. If the steps apply
+ * further versions of it, one that lacks the right value is chosen, preferably in the file that the cause names.
+ */
 function changeOfEdit(edit: Edit, { cause, manifests, settings }: LeadRequest): ObjectChange | undefined {
   if (edit.type === 'delete') return undefined
   if (edit.type === 'add') {
@@ -38,14 +48,17 @@ function changeOfEdit(edit: Edit, { cause, manifests, settings }: LeadRequest): 
   return target && setField(target, edit.path, edit.value)
 }
 
-/** The addresses of the simulated cluster are made up, so a new rule for one would be wrong in a real cluster. */
+/**
+ * Whether the change adds an `ipBlock`. The addresses of the simulated cluster are made up, so it would be wrong in a
+ * real one.
+ */
 function addsAddress(change: ObjectChange): boolean {
   const hasAddress = (value: unknown = null): boolean => JSON.stringify(value).includes('"ipBlock":')
   if (change.type === 'add') return hasAddress(change.object)
   return hasAddress(change.value) && !hasAddress(jsonAtPath(change.target.object, ...change.path))
 }
 
-/** The manifest has that value already, because it was a step that made the field wrong. */
+/** Whether the manifest has that value already, as it does if a command of a step made the field wrong. */
 const changesNothing = (change: ObjectChange): boolean =>
   change.type === 'set' && jsonEquals(jsonAtPath(change.target.object, ...change.path), change.value)
 
@@ -65,7 +78,11 @@ function remedyOfEdits(changes: readonly ObjectChange[], secrets: Secrets): Type
   }
 }
 
-/** The catalogue decides whether a workload may run more Pods, or two versions side by side. */
+/**
+ * Replaces an edit that adds replicas, or that leaves the strategy `Recreate`, with the catalogue's remedy for the same
+ * thing. Only the catalogue knows whether a workload may run more Pods, or two versions side by side. Undefined for any
+ * other edit.
+ */
 function catalogueLeadFor(change: ObjectChange, targets: readonly Target[]): Lead | undefined {
   const changed = changedManifestOf(change)
   const target = targets.find((one) => one.workload.manifest === changed || autoscalerOf(one)?.manifest === changed)
@@ -78,6 +95,10 @@ function catalogueLeadFor(change: ObjectChange, targets: readonly Target[]): Lea
   return leavesRecreate ? { workloads, remedies: [remedy] } : undefined
 }
 
+/**
+ * One lead for each of the alternative lists of edits that the cause proposes. A list counts only if all of it can be
+ * applied.
+ */
 function editLeads(request: LeadRequest, targets: readonly Target[]): readonly Lead[] {
   const { cause, manifests, settings } = request
   const secrets = secretsOf({ manifests: [...manifests, ...(settings.appliedInSteps ?? [])] })
@@ -91,6 +112,9 @@ function editLeads(request: LeadRequest, targets: readonly Target[]): readonly L
   })
 }
 
+/**
+ * The remedy of the catalogue that sets the field which the cause blames, such as `budget` for a PodDisruptionBudget.
+ */
 function blamedFieldLeads(root: LocatedCause, targets: readonly Target[]): readonly Lead[] {
   const blamed = rootCauseOfRun(root).object!
   const guarded = targets.filter((target) => budgetsOf(target).some(({ manifest }) => titleOf(manifest) === blamed))
@@ -101,7 +125,10 @@ function blamedFieldLeads(root: LocatedCause, targets: readonly Target[]): reado
   return [{ workloads: [blamed], adjustments, remedies: [remedy ?? 'replicas'] }]
 }
 
-/** The remedies that keep a Pod ready often work only together. A workload that had no Pod left may need them whatever took it. */
+/**
+ * Returns a lead with all remedies that keep a Pod ready, because they often work only together. It covers the
+ * workloads for which one of them is proposed already, and those that had no Pod left at the violation.
+ */
 function supportingLeads(root: LocatedCause, treating: readonly Lead[], targets: readonly Target[]): readonly Lead[] {
   const remedies = remedyNamesFor({ type: 'no-replica-left' })
   const treated = treating.filter((lead) => lead.remedies?.some((name) => remedies.includes(name)))
@@ -113,14 +140,18 @@ function supportingLeads(root: LocatedCause, treating: readonly Lead[], targets:
   return workloads.length > 0 ? [{ workloads, remedies }] : []
 }
 
-/** The likeliest comes first. With traffic, the other causes of the incident follow, because a fix may have to remove several. */
+/**
+ * Returns the leads, the likeliest first. With traffic, a failure may have spread through several causes (`spread`).
+ * The leads of all of them follow, because a fix may have to remove more than one.
+ */
 export function leadsOf(request: LeadRequest, targets: readonly Target[]): readonly Lead[] {
   const { root, spread } = request.cause
   const treating = root.outage
     ? spreadLeads({ stages: spread?.stages ?? [], causes: [root.outage] }, targets)
     : blamedFieldLeads(root, targets)
   const offered = [...editLeads(request, targets).slice(0, MAX_EDIT_SETS), ...treating]
-  // A supporting lead must not come first, or its failure would count against the cure of the cause.
+  // The first lead stands for the cause's own cure. If there is none, an empty lead takes that place, because the
+  // failure of a supporting lead would otherwise count against the cure.
   const own = offered.length > 0 || spread ? offered : [{}]
   // The condition reads that field, so no other one can help.
   if (root.type === 'wrong-field') return own

@@ -1,4 +1,9 @@
-/** Repeats a run without any fix, to learn which effects of its steps the trial of a fix must keep, and what else breaks. */
+/**
+ * Repeats a failed run without any fix, to learn two things that the trial of a fix is compared with.
+ *
+ * The first is what the steps did, such as that a drain hit a Pod of `web`, because the trial must do the same
+ * (`fair-trial.ts`). The second is which other expectations break too, because the fix is not to blame for those.
+ */
 
 import { lazy } from '../../../std/cache.ts'
 import { changedManifestOf, type ObjectChange } from '../../model/applications/remedy.ts'
@@ -23,28 +28,25 @@ interface OriginalRun {
 const hasStepsLeft = ({ schedule, wait, active, queue }: CheckRun): boolean =>
   schedule.some((item) => 'step' in item) || wait !== undefined || active !== undefined || queue.length > 0
 
-/** It goes on after a violation, because a fix must not disable a later step either. */
+/** Makes the run again. It goes on after a violation, because a fix must not disable a later step either. */
 export function repeatRun({ check, initial, injected }: RunInputs): OriginalRun {
+  const hasNothingToLearn = check.steps.length === 0 && injected.length === 0 && check.expect.length === 1
+  if (hasNothingToLearn) return { effects: [], involved: [], broken: [] }
   const watch = watchEffects()
   const involved: string[] = []
   const broken: Expectation[] = []
-  let violated: CheckRun | undefined
-  if (check.steps.length + injected.length === 0 && check.expect.length === 1) return { effects: [], involved, broken }
+  let runAfterViolation: CheckRun | undefined
   runOnce(check, initial, injected, {
     ...watch,
     onViolationAndGoOn({ monitor }, run) {
-      violated = run
+      runAfterViolation = run
       broken.push(monitor.expectation)
       const objects = conditionsOf(monitor.expectation).flatMap(({ involvedObjects }) => involvedObjects(initial))
       involved.push(...objects.map((object) => workloadOfObject(initial.world, object)))
     },
     onObserved() {
-      if (
-        violated &&
-        broken.length + (check.alreadyBroken?.length ?? 0) >= check.expect.length &&
-        !hasStepsLeft(violated)
-      )
-        violated.isStopped = true
+      const areAllBroken = broken.length + (check.alreadyBroken?.length ?? 0) >= check.expect.length
+      if (runAfterViolation && areAllBroken && !hasStepsLeft(runAfterViolation)) runAfterViolation.isStopped = true
     },
   })
   return { effects: watch.effects(), involved, broken }
@@ -52,7 +54,10 @@ export function repeatRun({ check, initial, injected }: RunInputs): OriginalRun 
 
 export type EffectsToKeep = (changes: readonly ObjectChange[]) => readonly StepEffect[]
 
-/** The run is repeated once, and only when the result is first called. */
+/**
+ * Returns a function that gives the effects which the trial of some changes must have. The run is repeated once, when
+ * that function is first called.
+ */
 export function effectsToKeepOf(
   run: RunInputs,
   deployed: readonly Manifest[],

@@ -1,4 +1,11 @@
-/** Observes what the steps and faults of a run do to the application, in a form that can be compared between runs with other manifests. */
+/**
+ * Observes what the steps and faults of a run do to the application, in a form that can be compared between runs with
+ * other manifests.
+ *
+ * For example, `kubectl set image` has the effect "step 1 rolls out Deployment shop/web", and a drain has "disrupts
+ * Deployment shop/web". Neither names a Pod or a node, because those differ between runs. `fair-trial.ts` compares the
+ * effects.
+ */
 import { type KubeObject, keyOf } from '../../../api/object.ts'
 import type { World } from '../../../cluster/world.ts'
 import { getObject, type LoggedChange, objectChangesSince } from '../../../etcd/store.ts'
@@ -25,13 +32,17 @@ export interface EffectWatch extends RunListener {
 
 export const effectKey = ({ type, object, step, fault }: StepEffect): string => [type, object, step, fault].join('\n')
 
-/** `names` are those of nodes, or the keys of Pods. */
+/** Returns a disruption for each Pod of the application that is named, or whose node is. A Pod is named by its key. */
 const disruptionsOf = (world: World, names: readonly string[]): readonly StepEffect[] =>
   activePodsOf(world)
     .filter(isApplicationPod)
     .filter((pod) => names.includes(keyOf(pod)) || names.includes(pod.spec.nodeName ?? ''))
     .map((pod) => ({ type: 'disrupts', object: workloadOfPod(world, pod) }))
 
+/**
+ * Classifies an update of an object. `atStart` is that object at the start of the run, by which a rollback is
+ * recognised.
+ */
 function typesOfUpdate(before: KubeObject, after: KubeObject, atStart?: KubeObject): readonly StepEffect['type'][] {
   const hasNewTemplate = !jsonEquals(templateOf(before), templateOf(after))
   // A script may roll back only if a rollout fails, which is just what a fix prevents.
@@ -53,11 +64,17 @@ function effectsOfWrite(write: LoggedChange, step: number, world: World, start: 
   return types.map((type) => ({ type, object: workloadOfObject(world, after), step }))
 }
 
-/** Such a step crowds the Pods of a workload unless they ask to be spread, as in an experiment of `kubefold risks` or a Check saved from it. */
+/**
+ * Matches a step that crowds the Pods of a workload onto one node unless they have topology spread constraints.
+ * `kubefold risks` generates such steps, and a Check that is saved from it has them too.
+ */
 const SPREADING_LOOKUP = /jsonpath=\S*\.topologySpreadConstraints/
 
-const isCuredByNoEffect = ({ refusal, run }: CommandStep): boolean =>
-  refusal !== undefined || SPREADING_LOOKUP.test(run)
+/**
+ * Whether a fix is meant to take the effect of this step away: it should be refused, or it only crowds Pods that are
+ * not spread.
+ */
+const mayLoseItsEffect = ({ refusal, run }: CommandStep): boolean => refusal !== undefined || SPREADING_LOOKUP.test(run)
 
 export function watchEffects(): EffectWatch {
   const effects = new Map<string, StepEffect>()
@@ -70,7 +87,7 @@ export function watchEffects(): EffectWatch {
       run = started
     },
     onStep(step) {
-      if ('run' in step) command = isCuredByNoEffect(step) ? undefined : step
+      if ('run' in step) command = mayLoseItsEffect(step) ? undefined : step
       if (!('fault' in step)) return
       for (const effect of disruptionsOf(run.world, step.target.split(' '))) add({ ...effect, fault: step.fault })
     },

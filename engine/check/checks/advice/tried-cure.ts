@@ -1,4 +1,8 @@
-/** Gives a recorded run the changes with which its plan has passed, or else those with which it has still failed. */
+/**
+ * Adds the result of the advice to a recorded run, so that the player can show it. If a fix has passed its replay, it
+ * replaces the cure that the cause had suggested, with a diff. Otherwise that cure stays, and gets a sentence about the
+ * changes that have failed.
+ */
 import { diffOf, renderedChanges } from '../../fixes/patch/diff.ts'
 import { secretsOf } from '../../load/secrets/secrets.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
@@ -7,7 +11,7 @@ import { paragraph } from '../causes/words/sentences.ts'
 import type { Advised } from './advise.ts'
 import { changesCaveat, changesSentence } from './change-text.ts'
 
-/** The diff is of the objects, so it is the same for a file, a kustomization and a chart. */
+/** The diff compares the objects and not their sources, so it is the same for a file, a kustomization and a chart. */
 export function withTriedCure(
   run: RecordedRun,
   advised: Advised | undefined,
