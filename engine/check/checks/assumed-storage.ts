@@ -1,4 +1,10 @@
-/** Says what kubefold has guessed about the volumes of a Check whose manifests lack their StorageClass. */
+/**
+ * Says what kubefold has guessed about the volumes of a Check whose manifests lack their StorageClass.
+ *
+ * For example, a claim names the class `gp2`, which no manifest defines. kubefold makes up a class whose volumes can be
+ * used on any node, although the name suggests disks that stay in one zone. `run/moved-volumes.ts` keeps a Check from
+ * passing only for that reason.
+ */
 import { DISK_DRIVER } from '../../controllers/csi/disks.ts'
 import { TOPOLOGY_KEY } from '../../controllers/csi/topology.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
@@ -8,7 +14,9 @@ import type { Assumption } from '../model/objects/assumption.ts'
 import { nameOf, titleOf } from '../model/objects/identity.ts'
 import { claimsOf } from '../model/objects/references.ts'
 
-/** The made-up classes whose volumes can be used anywhere here, with the scope that their names suggest. */
+/**
+ * Maps each made-up class whose volumes can be used on any node to the scope that its name suggests, such as `zone`.
+ */
 export const guessedVolumeScopesOf = ({ setup }: DeployedCluster): ReadonlyMap<string, VolumeScope> =>
   new Map(
     setup.placeholders.flatMap((placeholder) => {
@@ -20,7 +28,10 @@ export const guessedVolumeScopesOf = ({ setup }: DeployedCluster): ReadonlyMap<s
     }),
   )
 
-/** The claims that get volumes on the disks of nodes only because kubefold chose the default StorageClass. */
+/**
+ * Returns an assumption for each claim whose volume is tied to one node only because kubefold chose the default
+ * StorageClass.
+ */
 export function localStorageAssumptions({ inferredAddOns, setup }: DeployedCluster): readonly Assumption[] {
   if (!inferredAddOns.includes('local-path-storage') || findStorageClass(undefined, setup.knownObjects)) return []
   return claimsOf(setup.knownObjects)

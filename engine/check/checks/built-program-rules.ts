@@ -20,6 +20,10 @@ function hidesLaterRules(rule: ImageRule, image: string): boolean {
   return !isInvalidReference(reference) && ruleFor({ rules }, reference, rule.container) !== undefined
 }
 
+/**
+ * Gives one image the `onSigterm` of its Dockerfile. Only the first matching rule applies to a container, so a new rule
+ * at the end is not enough. Each earlier rule for the image gets the field too, unless it states its own.
+ */
 function withBuiltProgram(
   rules: readonly ImageRule[],
   { image, onSigterm }: BuiltProgram,

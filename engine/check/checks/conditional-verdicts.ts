@@ -1,8 +1,14 @@
 /**
- * Completes the verdicts `held` of a Check, which so far are about the plain stand-in. If an ordinary program breaks an expectation, its
- * verdict gets the condition `onlyIf`, and a finding tells that run and its fix.
+ * Decides whether an expectation that has held also holds for realistic programs, and otherwise makes its verdict
+ * `held only if`.
  *
- * This follows the whole search and stays on the calling thread, because only then is it known which expectations have held.
+ * The search of a Check uses plain stand-ins, which start at once and call nothing. A release without a readiness probe
+ * loses no request with those. `programs/` then repeats the runs with ordinary programs, and finds that it does if
+ * `web` takes five seconds to start. This file puts that condition into the verdict's `onlyIf`, and adds a finding with
+ * the failed run and its fix.
+ *
+ * It follows the whole search and stays on the calling thread, because only then is it known which expectations have
+ * held.
  */
 
 import { checkBrokenRule } from '../findings/checks/check-broken.ts'
@@ -47,6 +53,10 @@ function judgeFailedRun(searched: SearchedCheck, { facts, check, placed }: Progr
   })
 }
 
+/**
+ * Says what goes wrong with those programs: the manifests never become ready, a step fails, or an expectation is
+ * violated.
+ */
 function harmOf(searched: SearchedCheck, failure: ProgramFailure): ProgramHarm | undefined {
   const { run } = failure
   if (!run) return { type: 'never-ready' }
@@ -83,7 +93,10 @@ function withConditions(outcome: CheckOutcome, searched: SearchedCheck, dependen
   }
 }
 
-/** The slower run has led to a fault at a moment that the search had not tried, and the plain stand-in fails there too. */
+/**
+ * Turns `held` into `broken`, for a failure that needs no fact about the programs. A slower run has led to a fault at a
+ * moment that the search had not tried, and the plain stand-in fails there too.
+ */
 function withCounterexample(
   outcome: CheckOutcome,
   searched: SearchedCheck,
@@ -101,6 +114,7 @@ function withCounterexample(
   }
 }
 
+/** Makes a verdict conditional because a run with other programs could neither break nor confirm it. */
 function withUndecidedRun(
   outcome: CheckOutcome,
   searched: SearchedCheck,

@@ -1,4 +1,7 @@
-/** Builds the initial state of a Check's runs for given facts about its programs, which the search in `programs/` then tries. */
+/**
+ * Connects the search in `programs/` to a deployed Check. That search asks for the cluster from which a run starts if
+ * certain facts about the programs are assumed, such as that `web` takes five seconds to start.
+ */
 import type { World } from '../../cluster/world.ts'
 import { secondsAllowedBy } from '../../kinds/core/pod/lifecycle.ts'
 import { lazy } from '../../std/cache.ts'
@@ -38,7 +41,13 @@ const hasImpatientProbe = ({ setup }: DeployedCluster): boolean =>
     .flatMap(({ startupProbe, livenessProbe }) => startupProbe ?? livenessProbe ?? [])
     .some((probe) => seconds(secondsAllowedBy(probe)) <= ORDINARY_PROGRAM.startup)
 
-/** The manifests are installed again only if the start-up times, or a call that fails a Job or an init container, can change the installation itself. */
+/**
+ * Returns the initial state for runs with these facts. Undefined if the manifests then do not become ready.
+ *
+ * Usually, the facts are just added to the cluster that is deployed already. The manifests are installed again only if
+ * the facts can change the installation itself: a slow start that a probe may not tolerate or that an expectation
+ * watches, or a call that fails a Job or an init container.
+ */
 export function startWithFacts(
   { check, inputs, options, deployed }: CheckDeployment,
   facts: readonly ProgramFact[],
@@ -48,16 +57,19 @@ export function startWithFacts(
   const isSlower = startups.length > 0 && (judgesInstallation(check) || hasImpatientProbe(deployed))
   const installsAgain = !options.start && (isSlower || failingCalls.length > 0)
   if (!installsAgain) return withProgramFacts(initialStateOf(deployed), facts)
-  const slower = cachedDeployBySeed(
+  const reinstalled = cachedDeployBySeed(
     check,
     inputs,
     options,
     assumedProgramsFrom([...(isSlower ? startups : []), ...failingCalls]),
   )(deployed.replayRecording.seed)
-  return isReadyGivenMissingObjects(slower) ? withProgramFacts(initialStateOf(slower), facts) : undefined
+  return isReadyGivenMissingObjects(reinstalled) ? withProgramFacts(initialStateOf(reinstalled), facts) : undefined
 }
 
-/** @param afterSteps A state after the steps of a run. */
+/**
+ * Lists what is unknown about the programs of the Check, with the means to start a run from each assumption.
+ * @param afterSteps A state after the steps of a run.
+ */
 export function programsOf(
   deployment: CheckDeployment,
   afterSteps: World,

@@ -9,7 +9,10 @@ export interface EachTable {
   readonly exit: number
 }
 
-/** A Secret in any file that `run` has read counts. It does not read a Check's own manifests, because other files replace them. */
+/**
+ * Calls `run` while recording which files it reads, and masks the values of all Secrets in those files in its table.
+ * `run` does not read the Check's own manifests, because the files of `--each` replace them.
+ */
 export function withMaskedTable(files: FileTree, run: (files: FileTree) => EachTable): EachTable {
   const readPaths = new Set<string>()
   const { text, exit } = run({

@@ -36,7 +36,10 @@ import type { LoadedInputs } from './inputs/inputs.ts'
 import { lintChoicesOf, lintInputOf } from './lint-input.ts'
 import { locatorFor, readCheck, runCheck } from './run-check.ts'
 
-/** Charts are rendered again. The objects of a source whose namespace is stated have it already, and stay there. */
+/**
+ * Returns the inputs as they would be if they were installed in another namespace. Charts are rendered again. The
+ * objects of a source whose namespace is stated have it already, and stay there.
+ */
 function inputsIn(inputs: LoadedInputs, namespace: string | undefined): LoadedInputs {
   if (namespace === undefined) return inputs
   const { manifests, releases = [] } = inputs
@@ -79,9 +82,14 @@ const errorPlacesOf = ({ findings }: CheckResult): readonly string[] =>
   findings.filter(isError).map(({ place }) => placeText(place))
 
 /**
- * The steps and conditions of a Check may name its objects without a namespace, and then miss them in another one. So a Check that has
- * not started is compared only by its installation. One that has started must hold with the other values. That proves something only if
- * the same short search finds the failure with kubefold's own values.
+ * Returns a function that tries the Check with other values. It gives the result to compare with, or undefined if those
+ * values excuse nothing.
+ *
+ * If the Check has started, it must hold with the other values. That is tested with a short search, so it proves
+ * something only if the same short search does find the failure with kubefold's own values.
+ *
+ * If the Check has not started, because its manifests did not become ready, only the installation is compared. Its
+ * steps and conditions may name objects without a namespace, and would miss them in another one.
  */
 function checkerWithValues(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckWithValues {
   const isAboutCheck = ({ object }: Finding): boolean => object === locatorFor(options.manifest)().object
@@ -109,6 +117,9 @@ function variablesOfCheck(options: CheckOptions, inputs: LoadedInputs): readonly
   return variablesOf([installed], { environment })
 }
 
+/**
+ * Adds a doubt to each error that does not occur with other values. If no error is left, `broken` becomes `undecided`.
+ */
 function withDoubtedErrors(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult {
   const doubts = doubtsByOtherValues(
     result,
@@ -169,6 +180,9 @@ function withDoubtedWarnings(result: CheckResult, options: CheckOptions, inputs:
   return { ...result, findings }
 }
 
-/** All of its runs are made on this thread, because other threads and shards know nothing of them. */
+/**
+ * Applies both tests to the result of a Check. Their runs are made on this thread, because other threads and shards
+ * know nothing of them.
+ */
 export const withoutFailureByGuess = (result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult =>
   withDoubtedWarnings(withDoubtedErrors(result, options, inputs), options, inputs)

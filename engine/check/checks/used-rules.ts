@@ -54,28 +54,29 @@ interface RuleContext {
   readonly locate: LocateInCheck
 }
 
-/** Calls `search` with options that follow its first run, in which a step or a controller may start further images. */
-export function requireUsedRules(
-  check: CheckFile,
-  { deployed, manifests, options, locate }: RuleContext,
-  search: (options: CheckOptions) => CheckOutcome,
-): CheckOutcome {
-  const rules = options.environment?.config.images ?? []
-  const uses = ruleUsesOf(check, rules)
-  if (uses.length === 0) return search(options)
-  const containers: ImageUse[] = applicationContainers(deployed.world, manifests, rules).map(({ spec }) => spec)
-  const script = scriptOf(check)
-  const mentioned = taggedImagesIn(script)
-  const problemOf = ({ rules: needed, isStep }: RuleUse): UnusedRule | undefined => {
-    const problems = needed.map((rule) => {
-      const problem = whyUnused(rule, rules, containers, mentioned)
-      const isHarmless = !isStep && (onlyStatesTraits(rule) || isSpareDefault(rule, rules))
-      return problem?.type === 'shadowed-rule' && isHarmless ? undefined : problem
-    })
-    return problems.includes(undefined) ? undefined : problems[0]
-  }
-  if (!uses.some(problemOf)) return search(options)
+/**
+ * Says why no rule of this use applies to any of the containers. Undefined if one does, or if that does not matter.
+ * @param mentioned The images that the scripts of the steps name.
+ */
+function problemOfUse(
+  { rules: needed, isStep }: RuleUse,
+  rules: readonly ImageRule[],
+  containers: readonly ImageUse[],
+  mentioned: ReturnType<typeof taggedImagesIn>,
+): UnusedRule | undefined {
+  const problems = needed.map((rule) => {
+    const problem = whyUnused(rule, rules, containers, mentioned)
+    const mayBeShadowed = !isStep && (onlyStatesTraits(rule) || isSpareDefault(rule, rules))
+    return problem?.type === 'shadowed-rule' && mayBeShadowed ? undefined : problem
+  })
+  return problems.includes(undefined) ? undefined : problems[0]
+}
 
+/** Calls `search`, and collects the containers of all Pods that exist at some time in its first run. */
+function searchAndCollectContainers(
+  options: CheckOptions,
+  search: (options: CheckOptions) => CheckOutcome,
+): { readonly outcome: CheckOutcome; readonly started: readonly ImageUse[] } {
   const started = new Map<string, ImageUse>()
   let observedPods: unknown
   const observe = (world: World): void => {
@@ -92,27 +93,55 @@ export function requireUsedRules(
       options.onFirstRunState?.(world)
     },
   })
-  containers.push(...started.values())
+  return { outcome, started: [...started.values()] }
+}
+
+interface UnusedRuleUse {
+  readonly use: RuleUse
+  readonly problem: UnusedRule
+}
+
+/** Adds a finding for each unused rule, and turns every `held` into `undecided`. */
+function withUnusedRules(outcome: CheckOutcome, unused: readonly UnusedRuleUse[], locate: LocateInCheck): CheckOutcome {
+  if (!unused[0]) return outcome
+  const causeOf = ({ use, problem }: UnusedRuleUse) =>
+    ({ type: 'unused-image-rule', match: use.rules[0]!.match, unused: problem }) as const
+  const { message: reason } = inconclusiveReason(causeOf(unused[0]))
+  const findings = distinctBy(unused, ({ use }) => use.rules[0]).map((one) =>
+    createFinding(checkInconclusiveRule, locate(one.use.field), causeOf(one)),
+  )
+  const expectations = outcome.expectations.map(
+    (one): ExpectationResult => (one.verdict === 'held' ? { ...one, verdict: 'undecided', reason } : one),
+  )
+  return { ...outcome, expectations, findings: [...findings, ...outcome.findings] }
+}
+
+/**
+ * Calls `search`, and makes its outcome inconclusive if a rule has applied to no container. If the manifests do not use
+ * every rule, it watches the first run, in which a step or a controller may start further images.
+ */
+export function requireUsedRules(
+  check: CheckFile,
+  { deployed, manifests, options, locate }: RuleContext,
+  search: (options: CheckOptions) => CheckOutcome,
+): CheckOutcome {
+  const rules = options.environment?.config.images ?? []
+  const uses = ruleUsesOf(check, rules)
+  if (uses.length === 0) return search(options)
+  const script = scriptOf(check)
+  const mentioned = taggedImagesIn(script)
+  const unusedWith = (containers: readonly ImageUse[]): readonly UnusedRuleUse[] =>
+    uses.flatMap((use) => {
+      const problem = problemOfUse(use, rules, containers, mentioned)
+      return problem ? { use, problem } : []
+    })
+  const inManifests = applicationContainers(deployed.world, manifests, rules).map(({ spec }) => spec)
+  if (unusedWith(inManifests).length === 0) return search(options)
+
+  const { outcome, started } = searchAndCollectContainers(options, search)
   // A violation may end the run before the container starts.
   const isBroken = outcome.expectations.some(({ verdict }) => verdict === 'broken')
   const mayStartLater = isBroken && (mayAssembleImages(script) || check.controllers)
   if (outcome.runs === 0 || mayStartLater) return outcome
-  const unused = uses.flatMap((use) => {
-    const problem = problemOf(use)
-    return problem
-      ? { use, cause: { type: 'unused-image-rule', match: use.rules[0]!.match, unused: problem } as const }
-      : []
-  })
-  if (!unused[0]) return outcome
-  const { message: reason } = inconclusiveReason(unused[0].cause)
-  const findings = distinctBy(unused, ({ use }) => use.rules[0]).map(({ use, cause }) =>
-    createFinding(checkInconclusiveRule, locate(use.field), cause),
-  )
-  return {
-    ...outcome,
-    expectations: outcome.expectations.map(
-      (one): ExpectationResult => (one.verdict === 'held' ? { ...one, verdict: 'undecided', reason } : one),
-    ),
-    findings: [...findings, ...outcome.findings],
-  }
+  return withUnusedRules(outcome, unusedWith([...inManifests, ...started]), locate)
 }

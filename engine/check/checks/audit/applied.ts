@@ -1,4 +1,8 @@
-/** Finds the objects of a real cluster that the variable `ready` covers: those that the manifests of the Check define. */
+/**
+ * Finds the objects of a real cluster that the variable `ready` covers in an audit. In a run, those are the objects
+ * that kubefold has applied. An audit applies nothing, so a manifest of the Deployment `shop/web` stands for the live
+ * object with that kind and name.
+ */
 import { keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import type { World } from '../../../cluster/world.ts'
@@ -10,7 +14,10 @@ import { hookEvents } from '../../model/objects/hooks.ts'
 import { builtInKindOf, kindOf, nameOf, namespaceOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 
-/** A hook may be deleted once it has run. */
+/**
+ * Whether the object can be expected in the cluster. A hook may be deleted once it has run, and a generated name is
+ * unknown.
+ */
 const isLasting = (manifest: Manifest): boolean =>
   nameOf(manifest) !== undefined && hookEvents(manifest.object).length === 0
 
@@ -33,7 +40,10 @@ function customLookupOf(world: World, manifest: Manifest): Lookup {
   return lookupOf(manifest, resource, definition?.spec.scope !== 'Cluster')
 }
 
-/** If some are known not to be ready, only those are returned, because the others cannot change the result. */
+/**
+ * Returns references to those objects. If some are known not to be ready, only those are returned, because `ready` is
+ * then false whatever the others are, and they need not be read.
+ */
 export function appliedIn(world: World, manifests: readonly Manifest[]): readonly StoredObjectRef[] {
   const custom = manifests.filter((one) => isLasting(one) && !builtInKindOf(one))
   const all = [...builtInLookupsOf(manifests), ...custom.map((one) => customLookupOf(world, one))].map(

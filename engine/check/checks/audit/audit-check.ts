@@ -1,6 +1,10 @@
 /**
- * Audits one Check: judges each of its expectations on an observed world, and turns the outcomes into verdicts and
- * findings.
+ * Audits one Check, for `--audit`. Nothing is simulated: each expectation is judged on the objects that a real cluster
+ * or a dump has right now. For example, `always: deployments.all(d, d.spec.replicas >= 2)` is broken if a live
+ * Deployment has one replica.
+ *
+ * The caller takes three steps. `loadAuditedCheck` reads the Check, `judgeCheck` judges it on an observed world and
+ * says what is still to be read, and `auditResultOf` turns the outcomes into verdicts and findings.
  *
  * The variable `ready` covers the live objects that the manifests of the Check define. `can` answers from RBAC, and
  * does not know an authorization webhook. With `--context`, Secrets are never listed.
@@ -39,6 +43,7 @@ export interface AuditedCheck {
   readonly manifest: Manifest
   readonly expectations: readonly {
     readonly written: Expectation | ObjectExpectation
+    /** The same expectation if one moment can decide it, and otherwise the reason why it cannot. */
     readonly atMoment: MomentExpectation | AuditGap
   }[]
   /** The manifests of the Check. They are loaded only for the variable `ready`. */
@@ -80,7 +85,7 @@ function asksAboutAccess(atMoment: MomentExpectation | AuditGap): boolean {
   return source && 'root' in source && allNodes(source.root).some((node) => isCallOf(node, 'can', 'permissions'))
 }
 
-/** What is worth reading at once, because an evaluation would ask for it one piece at a time. */
+/** The objects and lists to read before the first evaluation, which would otherwise ask for them one at a time. */
 export const firstLookupsOf = ({ expectations, manifests }: AuditedCheck): readonly Lookup[] => [
   ...builtInLookupsOf(manifests),
   ...(expectations.some(({ atMoment }) => asksAboutAccess(atMoment))
@@ -96,7 +101,7 @@ export const judgeCheck = ({ expectations, manifests }: AuditedCheck, world: Wor
 const withDistinctLookups = (gap: AuditGap): AuditGap =>
   gap.type === 'unread' ? { ...gap, lookups: distinctBy(gap.lookups, lookupKey) } : gap
 
-function reported(
+function verdictAndFindingOf(
   expectation: Expectation | ObjectExpectation,
   outcome: Outcome,
   location: FindingLocation,
@@ -126,7 +131,7 @@ export function auditResultOf(check: AuditedCheck, judgements: readonly Judgemen
   const { manifest, expectations, findings } = check
   const locate = locatorFor(manifest)
   const results = expectations.map(({ written }, index) =>
-    reported(written, judgements[index]!.outcome, locate(written.path), source),
+    verdictAndFindingOf(written, judgements[index]!.outcome, locate(written.path), source),
   )
   return {
     name: checkNameOf(manifest),

@@ -1,4 +1,9 @@
-/** Decides from the text of an expectation whether the objects of a cluster, at one moment, can decide it. */
+/**
+ * Decides from the text of an expectation whether the objects of a cluster, at one moment, can decide it.
+ *
+ * They can decide `always: deployments.all(d, d.spec.replicas >= 2)`. They cannot decide
+ * `always: answers('http://web')`, which needs a simulated request. The reason is returned as an `AuditGap`.
+ */
 import { FUNCTIONS } from '../../../api/expressions/cel-environment.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
 import { allNodes, literalArgumentOf } from '../../../conditions/functions/syntax.ts'

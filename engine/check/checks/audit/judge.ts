@@ -1,4 +1,11 @@
-/** Judges one expectation on an observed world, with the evaluator that the runs of a Check use. */
+/**
+ * Judges one expectation of an audit on an observed world, with the evaluator that the runs of a Check use.
+ *
+ * An observed world may be incomplete, so the value of the condition is not yet a verdict. Take "every Deployment has a
+ * PodDisruptionBudget". If that is false, but the budgets were never read, the outcome is `undecided`
+ * (`judgeWrongValue`). If it is true, but only the namespace `shop` was read, it has held with a remark that says so
+ * (`judgeRightValue`).
+ */
 
 import type { World } from '../../../cluster/world.ts'
 import type { ConditionValue } from '../../../conditions/evaluate.ts'
@@ -47,6 +54,10 @@ function gapOfValue({ error = '', unmodelled }: ConditionValue): AuditGap | unde
     : { type: 'too-costly' }
 }
 
+/**
+ * Judges a condition that does not have its expected value. That breaks only `always` and `never`, because any other
+ * expectation may still be met later.
+ */
 function judgeWrongValue(expectation: MomentExpectation, wrong: Evaluated, error: string | undefined): Outcome {
   if (!appliesThroughout(expectation)) return undecided({ type: 'not-true-now' })
   const { condition, expected, world, seen, partial } = wrong
@@ -71,11 +82,17 @@ function judgeWrongValue(expectation: MomentExpectation, wrong: Evaluated, error
   return { verdict: 'broken', cause }
 }
 
-/** The expected value counts only if the condition could have had another, and each of its names matches something. */
+/**
+ * Judges a condition that has its expected value. That counts only if it could have had another: something of each
+ * listed kind was read, no value that it reads is masked, and each name in it matches an object.
+ */
 function judgeRightValue({ condition, world, seen, partial, masked }: Evaluated): Judgement {
-  const unseen = partial.filter((resource) => namespacesRead(world, resource).length === 0)
-  if (unseen.length > 0) return { outcome: unreadOutcome(unseen.map((resource) => ({ resource }))), unread: [] }
+  const isWhollyUnread = (resource: string): boolean => namespacesRead(world, resource).length === 0
+  const unreadLists = partial.filter(isWhollyUnread).map((resource) => ({ resource }))
+  if (unreadLists.length > 0) return { outcome: unreadOutcome(unreadLists), unread: [] }
   if (masked[0]) return { outcome: undecided(maskedGap(masked[0])), unread: [] }
+
+  // A reference is a name or a selector in the condition.
   const readings = condition.references.map((reference) => ({
     reference,
     ...readPartially(world, (partly) => reference.matches({ ...seen, world: partly })),
@@ -83,17 +100,20 @@ function judgeRightValue({ condition, world, seen, partial, masked }: Evaluated)
   const unread = readings.flatMap(lookupsOf)
   const unmatched = readings.find((reading) => !('result' in reading && reading.result))
   if (unmatched) {
-    const lookups = lookupsOf(unmatched)
     const mismatch = unmatched.reference.mismatchIn(seen)
-    const isUnread = 'unread' in unmatched || unmatched.partial.some((one) => namespacesRead(world, one).length === 0)
-    return { outcome: isUnread ? unreadOutcome(lookups) : { verdict: 'not reached', mismatch }, unread }
+    const mayMatchUnreadObject = 'unread' in unmatched || unmatched.partial.some(isWhollyUnread)
+    const outcome: Outcome = mayMatchUnreadObject
+      ? unreadOutcome(lookupsOf(unmatched))
+      : { verdict: 'not reached', mismatch }
+    return { outcome, unread }
   }
-  const optional = (condition.optionalReferences ?? []).filter(({ matches }) => !matches(seen))
-  const ways = [
+
+  const unmatchedOptional = (condition.optionalReferences ?? []).filter(({ matches }) => !matches(seen))
+  const caveats = [
     ...untriedWaysOf(condition, seen),
-    ...optional.map((one) => describeMismatch(one.mismatchIn(seen)).message),
+    ...unmatchedOptional.map((one) => describeMismatch(one.mismatchIn(seen)).message),
   ]
-  const remarks = [scopeText(world, partial) ?? [], ways.map((way) => `but ${way}`)].flat()
+  const remarks = [scopeText(world, partial) ?? [], caveats.map((caveat) => `but ${caveat}`)].flat()
   return { outcome: { verdict: 'held', remarks }, unread }
 }
 

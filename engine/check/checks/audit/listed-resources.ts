@@ -1,4 +1,12 @@
-/** Finds the resources that a condition lists, and which of them it consults in order to judge the objects of another list. */
+/**
+ * Finds the resources that a CEL condition lists, and tells those that it judges from those that it only consults.
+ *
+ * `deployments.all(d, services.exists(s, s.metadata.name == d.metadata.name))` judges Deployments, and consults
+ * Services. The difference matters if a list was read only in part. A further Deployment could not undo a violation,
+ * but a further Service could.
+ *
+ * In the syntax tree of CEL, a macro such as `all` has the kind `walk`. Its list is `range`, and its body is `steps`.
+ */
 import type { ResourceName } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { kindNamed } from '../../../conditions/functions/library.ts'
@@ -7,6 +15,7 @@ import type { Comprehension, Node } from '../../../lang/cel/parser.ts'
 import { childrenOf } from '../../../lang/cel/tree.ts'
 import { unique } from '../../../std/lists.ts'
 
+/** The resources that an expression lists, through a variable such as `pods` or through the function `objects`. */
 export const resourcesListedIn = (root: Node): readonly ResourceName[] =>
   unique([
     ...freeNames(root)
@@ -15,7 +24,9 @@ export const resourcesListedIn = (root: Node): readonly ResourceName[] =>
     ...allNodes(root).flatMap((node) => literalArgumentOf(node, 'objects') ?? []),
   ])
 
-/** One item makes `all` false, and `exists` true. */
+/**
+ * Whether a single item gives the macro the value `actual`. One item makes `all` false, and one makes `exists` true.
+ */
 export const isDecidedByOneItem = ({ name }: Comprehension, actual: boolean): boolean =>
   name === (actual ? 'exists' : 'all')
 
@@ -26,8 +37,9 @@ export interface ConsultedPart {
 }
 
 /**
- * The parts of a condition whose lists could undo a violation: the bodies of macros, as in "each Deployment has a PodDisruptionBudget", and
- * alternatives.
+ * Returns the parts of a violated condition in which a further object could undo the violation. Those are the bodies of
+ * macros, and alternatives such as `a || b`.
+ * @param expected The value that the node should have had.
  */
 export function consultedParts(node: Node, expected: boolean): readonly ConsultedPart[] {
   if (node.kind === 'walk') {

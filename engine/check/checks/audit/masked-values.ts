@@ -1,6 +1,11 @@
 /**
- * Finds the values that a condition may read, and that an observed world lacks because they were masked. It compares the names of the fields
- * whose values the condition uses, so it may find more than is read. Whether a field or a key exists is always known.
+ * Finds the masked values that a condition may read, so that an audit gives no verdict that rests on `***`.
+ *
+ * For example, the data of a Secret is masked when it is read. A condition on `s.data.password == 'admin'` therefore
+ * cannot be decided, but one on `has(s.data.password)` can, because it is always known whether a field or a key exists.
+ *
+ * It collects the names of the fields whose values the condition uses, and looks for them in the paths of the masked
+ * values. Only names are compared, so it may find more than is really read.
  */
 import type { KubeObject } from '../../../api/object.ts'
 import { type FieldPath, pathText } from '../../../api/pod-template.ts'
@@ -15,7 +20,7 @@ import { isList, isMap, type JsonValue } from '../../../std/json-value.ts'
 import { MASK } from '../../model/objects/secrets.ts'
 import { resourcesListedIn } from './listed-resources.ts'
 
-/** For each variable of a macro, the field that holds its items. */
+/** Maps each variable of a macro to the field that holds its items: `e` to `env` in `c.env.all(e, …)`. */
 type Variables = ReadonlyMap<string, string | undefined>
 
 const isIndex = (node: Node): boolean => isCallOf(node, '_[_]', '_[?_]')
@@ -37,7 +42,10 @@ interface Uses {
   readonly searched: Set<string | undefined>
 }
 
-/** @param isUsed False if the parent only selects from the value, iterates over it, or tests its presence. */
+/**
+ * Adds to `uses` the fields that this node and its children read.
+ * @param isUsed False if the parent only selects from the value, iterates over it, or tests its presence.
+ */
 function addUses(uses: Uses, node: Node, variables: Variables, isUsed: boolean): void {
   if (isUsed) uses.values.add(fieldOf(node, variables))
   const [first, ...others] = childrenOf(node)
@@ -99,7 +107,7 @@ export interface MaskedRead {
   readonly field: string
 }
 
-/** One for each object that has such a value. */
+/** Returns the first such value of each object that the condition reads. */
 export function maskedReadsOf(condition: CelCondition, snapshot: Snapshot): readonly MaskedRead[] {
   const { values, searched } = usesOf(condition)
   const isRead = (path: FieldPath): boolean =>

@@ -1,6 +1,9 @@
 /**
- * A dump, or an account with the rights to one namespace, shows a kind only in some namespaces. A condition lists a kind in the whole cluster,
- * so it is evaluated on what was seen. This file records for which kinds that happened, so that the verdict can allow for it.
+ * Evaluates a condition on a cluster of which only some namespaces were read, and records which lists were incomplete.
+ *
+ * For example, an account may list Pods only in the namespace `shop`, whereas `pods.all(…)` is about the whole cluster.
+ * The condition is evaluated on the Pods that were seen, and the verdict says "this covers only pods in the namespace
+ * shop".
  */
 import type { ResourceName } from '../../../api/object.ts'
 import { ROLE_BINDINGS } from '../../../apiserver/rbac.ts'
@@ -20,7 +23,11 @@ function withPartialLists(world: World, partialLists: readonly ResourceName[]): 
   return { ...world, server: { ...world.server, store: { ...store, coverage: { ...store.coverage!, partialLists } } } }
 }
 
-/** Any other lookup that is unread, such as that of one object, ends the reading. */
+/**
+ * Calls `read` until it gets through. An observed world throws when it is asked for something that was not read. If
+ * that was the list of a whole resource, the resource is noted as partial, and `read` is called again on a world that
+ * answers with the objects that were seen. Any other unread lookup, such as that of one object, ends the reading.
+ */
 export function readPartially<Result>(world: World, read: (world: World) => Result): PartialReading<Result> {
   let partial: readonly ResourceName[] = []
   for (;;)
@@ -48,9 +55,9 @@ export const namespacesRead = (world: World, resource: ResourceName): readonly s
     .toSorted()
 
 /**
- * `this covers only pods in the namespaces billing and shop`. Undefined if everything was read.
- *
- * If nothing of a kind that the condition lists was read, the expectation cannot pass.
+ * Says which namespaces a verdict covers: `this covers only pods in the namespaces billing and shop`. Undefined if no
+ * list was read in part. A resource of which nothing was read is not mentioned, because the expectation cannot pass
+ * then.
  */
 export function scopeText(world: World, partial: readonly ResourceName[]): string | undefined {
   const seen = partial.filter((resource) => namespacesRead(world, resource).length > 0)

@@ -1,10 +1,13 @@
 /**
- * Finds the lists of a condition in which a further object could change its value, and the namespaces in which that object could be. A list
- * covers the whole cluster unless the condition narrows it in one of the ways that this file knows.
+ * Finds the open lists of a condition. A list is open if one more object in it could change the value of the condition,
+ * so an audit must have read all of it before it reports a violation.
  *
- * So `pods.labelled('app=web').size() >= 2` is undecided on a dump with one such Pod. To get a verdict, the user names
- * the namespace, as in `.filter(p, p.metadata.namespace == 'shop')`, or selects by an object, as in
- * `pods.labelled(deployment)`.
+ * For example, `pods.labelled('app=web').size() >= 2` is false on a dump with one such Pod. But a second one may be in
+ * a namespace that the dump lacks, so the list of Pods is open in all namespaces, and the expectation is undecided. In
+ * contrast, no list of `pods.size() <= 3` is open once four Pods are known.
+ *
+ * To get a verdict, the user narrows the list in one of the ways that this file knows. They name the namespace, as in
+ * `.filter(p, p.metadata.namespace == 'shop')`, or select by an object, as in `pods.labelled(deployment)`.
  */
 import type { ResourceName } from '../../../api/object.ts'
 import { celSource, isCallOf, operandsOf, stringLiteral } from '../../../conditions/functions/syntax.ts'
@@ -29,7 +32,10 @@ function namespacesIn(node: Node, variable: string): Namespaces | undefined {
   return owner !== undefined && owner !== variable ? 'of-item' : undefined
 }
 
-/** The namespaces outside which `test` cannot have the value `value` for the object in `variable`. */
+/**
+ * Returns the namespaces to which a test limits the object in `variable`, if it is to have this value. For example,
+ * `p.metadata.namespace == 'shop' && …` can be true only in `shop`. Undefined if it sets no limit.
+ */
 function namespacesWhere(test: Node, value: boolean, variable: string): Namespaces | undefined {
   if (test.kind !== 'call') return undefined
   if (test.name === '!_') return namespacesWhere(test.args[0]!, !value, variable)
@@ -42,6 +48,7 @@ function namespacesWhere(test: Node, value: boolean, variable: string): Namespac
   return side < 0 ? undefined : namespacesIn(test.args[1 - side]!, variable)
 }
 
+/** The namespaces whose objects matter to a macro. For `all`, those are the ones in which its body can be false. */
 const namespacesOfMacro = ({ name, names, steps }: Comprehension): Namespaces | undefined =>
   names.length === 1 && ['all', 'exists', 'exists_one', 'filter'].includes(name)
     ? namespacesWhere(steps[0]!, name !== 'all', names[0]!)
@@ -50,7 +57,10 @@ const namespacesOfMacro = ({ name, names, steps }: Comprehension): Namespaces | 
 const isFilterMethod = (node: Node): node is Call & { readonly target: Node } =>
   node.kind === 'call' && node.target !== undefined && isCallOf(node, 'labelled', 'ready')
 
-/** @param namespaces If the node is a list, only its objects in these namespaces matter. */
+/**
+ * Returns every list in an expression, for when nothing rules out that it is open.
+ * @param namespaces If the node is a list, only its objects in these namespaces matter.
+ */
 function listsIn(node: Node, namespaces?: Namespaces): readonly OpenList[] {
   if (node.kind === 'name' || isCallOf(node, 'objects'))
     return resourcesListedIn(node).map((resource) => ({ resource, namespaces }))
@@ -81,9 +91,13 @@ function listWithSurplus({ name, args: [count, limit] }: Call, actual: boolean):
   return operators.includes(name) ? (count.target ?? count.args[0]) : undefined
 }
 
-/** @param actual The value of the node, if it is known. */
+/**
+ * Returns the open lists of an expression.
+ * @param actual The value that it has now. If that is unknown, all of its lists count as open.
+ */
 export function openListsIn(node: Node, actual: boolean | undefined): readonly OpenList[] {
   if (actual === undefined) return listsIn(node)
+  // Further items cannot undo what one item has decided, but the lists that are consulted for that item can.
   if (node.kind === 'walk' && isDecidedByOneItem(node, actual))
     return [...listsInFilters(node.range), ...openListsIn(node.steps[0]!, actual)]
   if (node.kind !== 'call') return listsIn(node)

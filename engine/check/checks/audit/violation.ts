@@ -1,4 +1,13 @@
-/** Decides whether a condition with the wrong value shows a violation, or has that value only because something was not read or is masked. */
+/**
+ * Decides whether a condition with the wrong value shows a real violation, or has that value only because something was
+ * not read or is masked. There are two cases.
+ *
+ * Some objects violate it, as the Deployment `shop/web` violates "every Deployment has a PodDisruptionBudget". Such a
+ * violator is certain if none of its values is masked, and the budgets of `shop` were read.
+ *
+ * Or no object does, because something is lacking, as in "at least two Pods are ready". That is certain if every list
+ * that could hold the missing object was read (`shortage.ts`).
+ */
 import type { KubeObject, ResourceName } from '../../../api/object.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
 import type { CelCondition } from '../../../conditions/expression.ts'
@@ -22,7 +31,9 @@ export interface Evaluated {
   readonly world: World
   /** The same world, in which every lookup is answered from what was seen. */
   readonly seen: Snapshot
+  /** The resources that it lists, and that were not read in all namespaces. */
   readonly partial: readonly ResourceName[]
+  /** The masked values that it may have read. */
   readonly masked: readonly MaskedRead[]
 }
 
@@ -33,7 +44,7 @@ export const maskedGap = ({ object, field }: MaskedRead): AuditGap => ({
 })
 
 /** The partly read lists in which a further object could clear this violator. */
-function listsBehind(
+function listsThatCouldClear(
   { condition: { source }, expected, partial }: Evaluated,
   object: KubeObject,
 ): readonly ResourceName[] {
@@ -56,15 +67,22 @@ function namespacesNamedIn({ source }: CelCondition): readonly string[] {
     .flatMap((node) => stringLiteral(node) ?? [])
 }
 
-const homeOf = ({ kind, metadata }: KubeObject): string | undefined =>
+const namespaceOfObject = ({ kind, metadata }: KubeObject): string | undefined =>
   kind === 'Namespace' ? metadata.name : metadata.namespace
 
-/** What was not read of the lists that may hold the object which the condition lacks. */
-function unreadOf({ world, partial }: Evaluated, lists: readonly OpenList[], violator?: KubeObject): readonly Lookup[] {
+/**
+ * Returns the namespaces of these open lists that were not read. `violator` gives the namespace for an `of-item` list.
+ */
+function unreadPartsOf(
+  { world, partial }: Evaluated,
+  lists: readonly OpenList[],
+  violator?: KubeObject,
+): readonly Lookup[] {
   return lists
     .filter(({ resource }) => partial.includes(resource))
     .flatMap(({ resource, namespaces }) => {
-      const searched = namespaces === 'of-item' ? [violator && homeOf(violator)] : (namespaces ?? [undefined])
+      const searched =
+        namespaces === 'of-item' ? [violator && namespaceOfObject(violator)] : (namespaces ?? [undefined])
       return searched.map((namespace) => ({ resource, namespace }))
     })
     .filter((one) => !isAnswered(storeOf(world).coverage!, one))
@@ -76,19 +94,21 @@ function openListsOf({ condition: { source }, expected, partial }: Evaluated): r
   return partial.map((resource) => ({ resource, namespaces: typeof namespace === 'string' ? [namespace] : undefined }))
 }
 
-/** The lists that a function reads for an object must be known in its namespace, and in those that the condition names. */
-function unreadAround(
+/**
+ * Returns what was not read of these resources in the object's own namespace, and in those that the condition names.
+ */
+function unreadNearObject(
   { condition, world }: Evaluated,
   object: KubeObject,
   resources: readonly ResourceName[],
 ): readonly Lookup[] {
-  const namespaces = [homeOf(object), ...namespacesNamedIn(condition)]
+  const namespaces = [namespaceOfObject(object), ...namespacesNamedIn(condition)]
   return resources
     .flatMap((resource) => namespaces.map((namespace) => ({ resource, namespace })))
     .filter((one) => !isAnswered(storeOf(world).coverage!, one))
 }
 
-/** The variable `ready` has no list that would name them. */
+/** The objects that make the variable `ready` false. It has no list in which `violatorsOf` could find them. */
 function unreadyObjects({ world, applied }: Snapshot): readonly Violator[] {
   return applied.flatMap((ref) => {
     const object = objectAt(world, ref)
@@ -97,7 +117,10 @@ function unreadyObjects({ world, applied }: Snapshot): readonly Violator[] {
   })
 }
 
-/** Without a violator, something is lacking, as in "at least two Pods are ready". That counts only if no list that was not read could hold it. */
+/**
+ * For a condition without a violator, says why the missing object may exist after all. Undefined if it certainly does
+ * not.
+ */
 function gapOfShortage(wrong: Evaluated): AuditGap | undefined {
   const { condition, seen, partial, masked } = wrong
   if (masked[0]) return maskedGap(masked[0])
@@ -106,32 +129,44 @@ function gapOfShortage(wrong: Evaluated): AuditGap | undefined {
       ? condition.references.flatMap((one) => one.involvedObjects ?? [])
       : [condition.involvedObjects]
   const selected = selections.map((select) => select(seen))
+  // If each name in the condition has found its objects, the lists must be known near those. Otherwise they must be
+  // known everywhere.
   const aroundSelected =
     selected.length > 0 && selected.every(({ length }) => length > 0)
-      ? selected.flat().flatMap((object) => unreadAround(wrong, object, partial))
+      ? selected.flat().flatMap((object) => unreadNearObject(wrong, object, partial))
       : partial.map((resource) => ({ resource }))
-  const lookups = [...unreadOf(wrong, openListsOf(wrong)), ...aroundSelected]
+  const lookups = [...unreadPartsOf(wrong, openListsOf(wrong)), ...aroundSelected]
   return lookups.length > 0 ? { type: 'unread', lookups } : undefined
 }
 
-/** The violators that are certain, of which there may be none if something is lacking. Otherwise, why the violation is not certain. */
+/**
+ * Returns the violators that are certain. The list may be empty if the violation is that something is lacking. If the
+ * violation is not certain, it returns the reason instead.
+ */
 export function certainViolators(wrong: Evaluated): readonly Violator[] | AuditGap {
-  const { condition, expected, seen, masked } = wrong
-  const { source } = condition
+  const { condition, expected, seen } = wrong
   const violators = violatorsOf(condition, seen, expected)
-  if (violators.length === 0) {
-    const isOnlyReady = 'root' in source && source.root.kind === 'name' && expected
-    return gapOfShortage(wrong) ?? (isOnlyReady ? unreadyObjects(seen) : [])
-  }
-  const comparesObjects = 'root' in source && consultedResources(source.root, expected).length > 0
+  if (violators.length > 0) return certainAmong(violators, wrong)
+  const { source } = condition
+  const isJustVariableReady = 'root' in source && source.root.kind === 'name' && expected
+  return gapOfShortage(wrong) ?? (isJustVariableReady ? unreadyObjects(seen) : [])
+}
+
+/** Keeps the violators that neither a masked value nor an unread object could clear. If none is left, it says why. */
+function certainAmong(violators: readonly Violator[], wrong: Evaluated): readonly Violator[] | AuditGap {
+  const { condition, expected, masked } = wrong
+  const { source } = condition
   const maskedObjects = new Set(masked.map(({ object }) => object))
   const unmasked = violators.filter(({ object }) => !maskedObjects.has(object))
+  // If the condition compares objects, a masked value of one could clear any other.
+  const comparesObjects = 'root' in source && consultedResources(source.root, expected).length > 0
   if (masked[0] && (comparesObjects || unmasked.length === 0)) return maskedGap(masked[0])
-  const parts = 'root' in source ? consultedParts(source.root, expected) : []
-  const openLists = parts.flatMap(({ node, actual }) => openListsIn(node, actual))
+
+  const consulted = 'root' in source ? consultedParts(source.root, expected) : []
+  const openLists = consulted.flatMap(({ node, actual }) => openListsIn(node, actual))
   const unreadFor = ({ object }: Violator): readonly Lookup[] => [
-    ...unreadOf(wrong, openLists, object),
-    ...unreadAround(wrong, object, listsBehind(wrong, object)),
+    ...unreadPartsOf(wrong, openLists, object),
+    ...unreadNearObject(wrong, object, listsThatCouldClear(wrong, object)),
   ]
   const certain = unmasked.filter((violator) => unreadFor(violator).length === 0)
   return certain.length > 0 ? certain : { type: 'unread', lookups: unmasked.flatMap(unreadFor) }

@@ -1,4 +1,9 @@
-/** Explains why `exactly` or `atMost` is false: it names a permission or a connection that differs from the list. */
+/**
+ * Explains why `exactly` or `atMost` is false: it names a permission or a connection that differs from the list.
+ *
+ * For example, if a ServiceAccount may have at most `get` on Pods and can also delete them, it names that permission
+ * and the binding that grants it.
+ */
 
 import type { AllowList, ConnectionList, PermissionList } from '../../../conditions/allowed/allow-list.ts'
 import type { WrongConnection } from '../../../conditions/allowed/compare-connections.ts'

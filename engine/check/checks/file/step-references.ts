@@ -1,4 +1,9 @@
-/** Validates the steps that conditions name in `at(step, expression)`. */
+/**
+ * Validates the steps that conditions name in `at(step, expression)`.
+ *
+ * That function gives the value which an expression had just before a step. The step must exist, and an `eventually` or
+ * a `sometimes` must not start to apply before it.
+ */
 import { stepsNamedIn } from '../../../conditions/functions/at-step.ts'
 import { closestName } from '../../../std/did-you-mean.ts'
 import { unique } from '../../../std/lists.ts'
@@ -10,7 +15,10 @@ interface NamedStep {
   readonly wait?: unknown
 }
 
-/** Before its step, `at` gives the present value, with which an expectation that is met only once could be met at once. */
+/**
+ * Whether an expectation that needs to be met only once applies before the step `name` begins. Until then, `at` gives
+ * the present value, so a comparison with it could be met at once and would test nothing.
+ */
 function mayBeMetBefore(expectation: Expectation, steps: readonly NamedStep[], name: string): boolean {
   const { is, appliesFrom } = expectation
   if ((is !== 'eventually' && is !== 'sometimes') || appliesFrom === START_POINTS.end) return false

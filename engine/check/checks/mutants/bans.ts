@@ -1,6 +1,12 @@
 /**
- * Recognises the conditions that forbid a particular thing, such as a kind of object, a setting, a permission or a connection. A limit, as in
- * `pods.size() > 40`, is no such ban, because it may be too loose. Neither is a condition that nothing could violate.
+ * Recognises a ban, which is a condition that forbids one particular thing: a kind of object, a setting, a permission
+ * or a connection. An example is `services.all(s, s.spec.type != 'ExternalName')`.
+ *
+ * `--mutate` fails if no mutant breaks an expectation. A ban may be excused (`out-of-reach.ts`), because perhaps no
+ * mutant makes the mistake that it forbids. A limit, as in `pods.size() > 40`, is no ban, because it may simply be too
+ * loose. Neither is a condition that nothing could violate.
+ *
+ * Throughout this file, `expected` is the value that an expression must have. It is false under `never` or `!`.
  */
 import type { CelCondition } from '../../../conditions/expression.ts'
 import { countRequiredZero, listRequiredEmpty } from '../../../conditions/functions/empty-list.ts'
@@ -24,6 +30,7 @@ export interface Ban {
 const QUESTIONS = ['can', 'reaches']
 const MATCHES = ['@in', 'startsWith', 'endsWith', 'contains', 'matches', 'hasValue', 'orValue']
 
+/** Whether the expression reads nothing from the cluster. */
 const isConstant = (node: Node): boolean =>
   freeNames(node).length === 0 && !allNodes(node).some((one) => isCallOf(one, ...QUESTIONS, 'objects', 'atMost'))
 
@@ -34,7 +41,10 @@ const isLimit = (node: Node): boolean =>
   !countRequiredZero(node, true) &&
   !countRequiredZero(node, false)
 
-/** As in `a == 'x' && a == 'y'`, where `||` was meant, or in `a && !a`. */
+/**
+ * Whether no object could violate all of these terms at once, as in `a == 'x' && a == 'y'`, where `||` was meant, or in
+ * `a && !a`.
+ */
 function contradictEachOther(terms: readonly Node[], expected: boolean): boolean {
   const subjectsOf = (operator: string): readonly string[] =>
     terms.flatMap((term) => (term.kind === 'call' && term.name === operator ? celSource(term.args[0]!) : []))
@@ -44,7 +54,10 @@ function contradictEachOther(terms: readonly Node[], expected: boolean): boolean
   return isRepeated || isExcluded || subjectsOf('!_').some((subject) => terms.map(celSource).includes(subject))
 }
 
-/** For `==` and `!=`. */
+/**
+ * Whether an `==` or a `!=` rules out one constant, as `s.spec.type != 'NodePort'` does. To require a constant is no
+ * ban.
+ */
 function forbidsValue({ name, args }: Call, expected: boolean): boolean {
   const [left, right] = args
   const mustEqual = (name === '_==_') === expected
@@ -53,11 +66,13 @@ function forbidsValue({ name, args }: Call, expected: boolean): boolean {
   return !mustEqual && args.some(isConstant) && !args.some((operand) => isCallOf(operand, 'size'))
 }
 
-/** For `&&` and `||`. If a violation needs all terms, some of them may only pick the objects. */
+/** Whether a chain of `&&` or of `||` is a ban. */
 function forbidsByTerms(call: Call, expected: boolean): boolean {
   const terms = operandsOf(call, call.name)
   const forbids = (term: Node): boolean => forbidsSomething(term, expected)
-  if (call.name === (expected ? '_&&_' : '_||_')) return terms.every(forbids)
+  const isViolatedByAnyTerm = call.name === (expected ? '_&&_' : '_||_')
+  if (isViolatedByAnyTerm) return terms.every(forbids)
+  // A violation needs all terms, so one ban is enough. The others may only pick the objects to which it applies.
   return terms.some(forbids) && !terms.some(isConstant) && !contradictEachOther(terms, expected)
 }
 
@@ -88,6 +103,10 @@ function wordsIn(value: JsonValue | undefined): readonly string[] {
   return isMap(value) ? Object.entries(value).flatMap(([key, inner]) => [key, ...wordsIn(inner)]) : [String(value)]
 }
 
+/**
+ * Describes the ban, or returns undefined if the condition is none. A partial object is a ban if it stands under
+ * `never`.
+ */
 export function banOf({ source }: CelCondition, expected: boolean): Ban | undefined {
   if (!('root' in source)) return expected ? undefined : { words: wordsIn(source.fields), isAboutConnections: false }
   const nodes = allNodes(source.root)

@@ -1,6 +1,9 @@
 /**
- * Says which expectations a mutant must break. It adds their parts to a Check as further expectations, and takes expectations out of it, so
- * that their violations no longer end its runs.
+ * Prepares the expectations of a Check for `--mutate`, which requires that some mutant breaks each of them.
+ *
+ * `partedCheckOf` adds each part of a condition as an expectation of its own, so `always: a && b` also gives
+ * `always: a` and `always: b` (`parts.ts`). `checkWithout` turns expectations off, because a run ends at its first
+ * violation, and would otherwise never show whether the same mutant breaks another one.
  */
 import {
   type JsonObject,
@@ -19,13 +22,16 @@ export type AnyExpectation = Expectation | ObjectExpectation
 
 export const expectationKey = ({ path }: AnyExpectation): string => path.join('.')
 
-/** A `wait` orders the steps, and a `sometimes` has no violation. */
+/** Whether no mutant needs to break it. A `wait` only orders the steps, and a `sometimes` has no violation. */
 export const isExempt = (one: AnyExpectation): boolean =>
   one.is === 'sometimes' || (one.is === 'eventually' && one.appliesFrom === START_POINTS.wait)
 
 const isOfStep = ({ path }: AnyExpectation): boolean => path[1] === 'steps'
 
-/** A step with `wait` or `refused` is still performed, and the run goes on however it ends. */
+/**
+ * Turns off the expectation of a step with `wait` or `refused`. The step is still performed, and the run goes on
+ * however it ends.
+ */
 function withLenientStep(document: JsonValue, expectation: AnyExpectation): JsonValue {
   const path = ['spec', 'steps', Number(expectation.path[2])]
   return withJsonAtPath(document, path, { ...withoutKey(jsonMapAt(document, ...path), 'refused'), mayFail: true })
@@ -42,7 +48,7 @@ export interface PartedCheck {
 const withExpectations = (document: JsonObject, expect: readonly JsonValue[]): JsonObject =>
   withJsonAtPath(document, ['spec', 'expect'], expect) as JsonObject
 
-/** A part that is no valid condition without the others is left out. */
+/** Returns the parts of an expectation as entries for `spec.expect`. A part that is not valid by itself is left out. */
 function writtenPartsOf(document: JsonObject, expectation: Expectation): readonly JsonObject[] {
   if (isOfStep(expectation) || isExempt(expectation) || expectation.is === 'steady') return []
   const { is, path } = expectation

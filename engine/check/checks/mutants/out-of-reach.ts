@@ -1,6 +1,6 @@
 /**
- * Tells a ban on a mistake that no mutant makes from an expectation that is too loose, or whose Check never puts it to
- * the test.
+ * Decides whether an expectation that no mutant has broken is excused, because it bans a mistake that no mutant makes.
+ * It is then "out of reach". Otherwise it is too loose, or its Check never puts it to the test, and `--mutate` fails.
  *
  * Examples are a ban on Services of the type `ExternalName`, and one on a connection that two NetworkPolicies each
  * block. The report says so and the command does not fail, so the user must make that mistake by hand to test the ban.
@@ -16,8 +16,10 @@ import { mutantInputs } from './mutant-inputs.ts'
 import { runTrial } from './trial.ts'
 
 /**
- * Whether the edit gives a field of the ban a value that the ban should have noticed. A text has too many values for any one to count,
- * unless the ban nearly names it, as `image == 'latest'` and `endsWith(':lastest')` do with `web:latest`.
+ * Whether the edit of a mutant sets a field that the ban names, to a value that the ban should have noticed.
+ *
+ * Any boolean or amount counts. A string has too many values for that, so it counts only if the ban nearly names it.
+ * For example, `image == 'latest'` and `endsWith(':lastest')` were both meant to catch `web:latest`.
  */
 function slipsThrough(edit: Edit, { words }: Ban): boolean {
   if (edit.type !== 'set' || !words.includes(String(edit.path.at(-1)))) return false
@@ -30,7 +32,10 @@ function slipsThrough(edit: Edit, { words }: Ban): boolean {
   return words.flatMap((word) => word.split(/\W/)).some((word) => closestName(word, [ending]) !== undefined)
 }
 
-/** Several NetworkPolicies may each block a connection, so that no single mistake opens it. */
+/**
+ * Whether the ban breaks once all NetworkPolicies are removed. Several may each block the connection, so that no single
+ * mutant opens it.
+ */
 function breaksWithoutPolicies(ban: AnyExpectation, parted: PartedCheck, candidates: readonly Candidate[]): boolean {
   const [first, ...others] = candidates.filter(
     ({ mutation, target }) => mutation.type === 'omitted-object' && kindOf(target) === 'NetworkPolicy',

@@ -1,4 +1,8 @@
-/** Decides whether Checks pass their test. A missed mistake does not fail it, because no Check is meant to catch every mistake. */
+/**
+ * Decides the overall result of `--mutate`. It fails if a Check fails without any mutation, or if no mutant breaks one
+ * of its expectations. A mutant that no Check catches does not fail it, because no Check is meant to catch every
+ * mistake.
+ */
 import type { MutationReport, TestedPart } from './result.ts'
 
 export const expectationsAndPartsOf = ({ checks }: MutationReport): readonly TestedPart[] =>
@@ -10,6 +14,6 @@ export function mutationOutcomeOf(report: MutationReport): 'passed' | 'failed' |
   const statuses = tested.map(({ status }) => status)
   if (statuses.includes('never broken') || checks.some(({ original }) => original === 'failed')) return 'failed'
   const hasResult = tested.some(({ status, isOutOfReach }) => status === 'breakable' || isOutOfReach)
-  const isShown = hasResult && !statuses.includes('undecided')
-  return isShown && checks.every(({ original }) => original === 'held') ? 'passed' : 'inconclusive'
+  const isConclusive = hasResult && !statuses.includes('undecided')
+  return isConclusive && checks.every(({ original }) => original === 'held') ? 'passed' : 'inconclusive'
 }

@@ -1,9 +1,13 @@
 /**
- * Splits a condition into the parts that must each have its expected value, so that a strict part cannot cover for a loose one. Each part
- * is a whole condition in its author's spelling: `pods.all(p, a && b)` has the parts `pods.all(p, a)` and `pods.all(p, b)`.
+ * Splits a condition into the parts that must each have its expected value, so that a strict part cannot cover for a
+ * loose one. Each part is a whole condition in its author's spelling: `pods.all(p, a && b)` has the parts
+ * `pods.all(p, a)` and `pods.all(p, b)`.
  *
  * `--mutate` fails if no mutant breaks one of the parts. It splits `&&`, and `||` under `never`, and looks inside
  * `all(…)`, `forEach` and `then`.
+ *
+ * A condition is cut as text, so that each part keeps its spelling. The syntax tree says what to cut, and the tokens
+ * say where.
  */
 
 import { listCountedBy, listRequiredEmpty } from '../../../conditions/functions/empty-list.ts'
@@ -13,7 +17,7 @@ import { type Node, parse } from '../../../lang/cel/parser.ts'
 import { childrenOf } from '../../../lang/cel/tree.ts'
 import { unique } from '../../../std/lists.ts'
 
-/** A bracket has the depth of what surrounds it. */
+/** A token with the number of brackets around it. A bracket itself has the depth of what surrounds it. */
 type NestedToken = Token & { readonly depth: number }
 
 function nestedTokensOf(text: string): readonly NestedToken[] {
@@ -27,13 +31,13 @@ function nestedTokensOf(text: string): readonly NestedToken[] {
 
 const endOf = ({ at, text }: Token): number => at + text.length
 
-/** Without the comments and the brackets around it. */
-function bare(text: string): string {
+/** Strips the comments and the brackets around an expression. */
+function withoutOuterBrackets(text: string): string {
   const tokens = nestedTokensOf(text)
   const first = tokens[0]!
   const last = tokens.at(-1)!
   const isEnclosed = first.text === '(' && tokens.slice(1, -1).every(({ depth }) => depth > 0)
-  return isEnclosed ? bare(text.slice(endOf(first), last.at)) : text.slice(first.at, endOf(last))
+  return isEnclosed ? withoutOuterBrackets(text.slice(endOf(first), last.at)) : text.slice(first.at, endOf(last))
 }
 
 /** The value whose presence a term tests, as in `has(a.b)`, `'b' in a`, `a.?b.hasValue()`, `a.size() > 0` or `a.size() == 1`. */
@@ -49,20 +53,25 @@ function valueGuardedBy(term: Node, expected: boolean): string | undefined {
   return list && celSource(list)
 }
 
-/** A guard makes sure that another term has something to read. It need not catch a mistake of its own. */
+/**
+ * Drops the terms that only make sure that another term has something to read, such as `has(c.image)` beside a test of
+ * `c.image`. Such a guard need not catch a mistake of its own.
+ */
 function withoutGuards(terms: readonly string[], expected: boolean): readonly string[] {
-  const plain = (source: string): string => source.replaceAll('.?', '.').replace(/\['(\w+)'\]/g, '.$1')
+  const normalized = (source: string): string => source.replaceAll('.?', '.').replace(/\['(\w+)'\]/g, '.$1')
   const nodes = terms.map((term) => parse(term) as Node)
   const reads = nodes.map((node) => {
     // To count a list needs no guard.
     const counted = allNodes(node).flatMap((one) => (isCallOf(one, 'size') ? childrenOf(one) : []))
     return new Set(
-      allNodes(node).flatMap((one) => (counted.includes(one) && one.kind !== 'field' ? [] : plain(celSource(one)))),
+      allNodes(node).flatMap((one) =>
+        counted.includes(one) && one.kind !== 'field' ? [] : normalized(celSource(one)),
+      ),
     )
   })
   return terms.filter((_term, index) => {
     const guarded = valueGuardedBy(nodes[index]!, expected)
-    return !guarded || !reads.some((values, other) => other !== index && values.has(plain(guarded)))
+    return !guarded || !reads.some((values, other) => other !== index && values.has(normalized(guarded)))
   })
 }
 
@@ -73,7 +82,7 @@ interface Inner {
   readonly expected: boolean
 }
 
-/** The last argument of the last macro of this name. */
+/** Finds the body of the last outermost macro of this name, which is its last argument. */
 function bodyOfMacro(tokens: readonly NestedToken[], name: string, expected: boolean): Inner {
   const calls = tokens.filter(({ text }, index) => text === name && tokens[index + 1]?.text === '(')
   const depth = Math.min(...calls.map((call) => call.depth))
@@ -83,7 +92,10 @@ function bodyOfMacro(tokens: readonly NestedToken[], name: string, expected: boo
   return { from: tokens[tokens.indexOf(comma) + 1]!.at, to: close.at, expected }
 }
 
-/** What a negation, an implication or a rule about all items requires. */
+/**
+ * Finds the condition inside a wrapper that is kept around each part. It is `X` in `!X`, in `pods.all(p, X)`, in
+ * `pods.filter(p, X).size() == 0` and in `exempt || X`.
+ */
 function innerConditionOf(node: Node, tokens: readonly NestedToken[], expected: boolean): Inner | undefined {
   const to = endOf(tokens.at(-1)!)
   if (isCallOf(node, '!_')) return { from: 1, to, expected: !expected }
@@ -97,15 +109,17 @@ function innerConditionOf(node: Node, tokens: readonly NestedToken[], expected: 
   return isCallOf(node, `_${operator}_`) && last >= 0 ? { from: tokens[last + 1]!.at, to, expected } : undefined
 }
 
-/** None if the condition cannot be split. It must be valid CEL. */
+/** Returns the parts of a valid CEL condition that must have the value `expected`, or none if it cannot be split. */
 export function partsOfCondition(written: string, expected: boolean): readonly string[] {
-  const text = bare(written)
+  const text = withoutOuterBrackets(written)
   const node = parse(text) as Node
   const tokens = nestedTokensOf(text)
   const operator = expected ? '&&' : '||'
-  const joints = tokens.filter((token) => token.text === operator && token.depth === 0)
-  if (isCallOf(node, `_${operator}_`) && joints.length > 0) {
-    const terms = [0, ...joints.map(endOf)].map((from, index) => bare(text.slice(from, joints[index]?.at)))
+  const operators = tokens.filter((token) => token.text === operator && token.depth === 0)
+  if (isCallOf(node, `_${operator}_`) && operators.length > 0) {
+    const terms = [0, ...operators.map(endOf)].map((from, index) =>
+      withoutOuterBrackets(text.slice(from, operators[index]?.at)),
+    )
     return unique(
       withoutGuards(terms, expected).flatMap((term) => {
         const parts = partsOfCondition(term, expected)
@@ -113,6 +127,7 @@ export function partsOfCondition(written: string, expected: boolean): readonly s
       }),
     )
   }
+  // Otherwise, split the condition inside it, and put the same text around each part.
   const inner = innerConditionOf(node, tokens, expected)
   if (!inner) return []
   const isArgument = inner.to < text.length

@@ -45,8 +45,12 @@ interface VersionCalls extends Pick<InferredCalls, 'tried' | 'named'> {
 }
 
 /**
- * A host that nothing provides may be in the real cluster, and the lints ask about it. If a step makes a workload call such a host, though,
- * the release may well be the mistake.
+ * Infers the calls of each version that the steps have released by the time of `world`.
+ *
+ * A call to a host that nothing provides is usually not tried, because that host may be in the real cluster, and the
+ * lints ask about it. If a step makes an existing workload call such a host, though, the release may well be the
+ * mistake, so that call is tried.
+ * @param first The calls of the manifests as they were deployed.
  */
 function laterCallsIn(
   world: World,
@@ -73,6 +77,10 @@ function laterCallsIn(
 
 const keyOfCall = ({ from, host, port }: NamedCall): string => `${keyOfMember(from)} ${host}:${port}`
 
+/**
+ * Says which versions of its container make a call. A call of the deployed manifests is made by all except those that
+ * no longer name it. A call that a step has introduced is made only by those that name it.
+ */
 function versionsOf(call: NamedCall, isDeployed: boolean, later: readonly VersionCalls[]): CallCircumstances {
   const { workload, spec } = call.from
   const isNamedBy = ({ named }: VersionCalls): boolean => named.some((one) => keyOfCall(one) === keyOfCall(call))
@@ -84,17 +92,26 @@ function versionsOf(call: NamedCall, isDeployed: boolean, later: readonly Versio
   return exceptIn.length > 0 ? { exceptIn } : {}
 }
 
+/**
+ * For a call to localhost on a port that nothing declares, names the container of the Pod that must be made to listen
+ * there.
+ */
 function sidecarOf({ host, port, callees: [callee] }: NamedCall): CallCircumstances {
   if (host !== 'localhost' || (callee!.rule?.listens ?? portsNamedBy(callee!.spec)).includes(port)) return {}
   return { sidecar: { container: callee!.spec.name, port } }
 }
 
+/** Notes the host of a call if the command of an exec probe names it too, as `pg_isready -h db` does. */
 function probedHostOf({ from, host }: NamedCall): CallCircumstances {
   const commands = probeCommandsOf(from)
   return host !== 'localhost' && commands.some((command) => commandNamesHost(command, host)) ? { probedHost: host } : {}
 }
 
-/** A name such as `api.stripe.com` does not tell whether its address is private, so no pass may rest on an `ipBlock` of a private range. */
+/**
+ * Marks a call to a host outside the cluster, such as `api.stripe.com`, so that it is tried with a public address. The
+ * name does not tell whether the address is private, so no pass may rest on an `ipBlock` of a private range.
+ * `needsPrivateAddress` says that the NetworkPolicies allow the call only through such a block.
+ */
 function publicHostOf(
   { initial, afterSteps, index }: ProgramSource,
   { from, host, port }: NamedCall,
@@ -113,7 +130,10 @@ function publicHostOf(
   return { publicHost: host, needsPrivateAddress }
 }
 
-/** If users request the very path that a probe does, such as `/`, that path makes the calls too. */
+/**
+ * The paths that users request. A path that only probes request makes no calls, but one that users request too, such as
+ * `/`, does.
+ */
 function pathsOfUsers({ traffic = [], expect }: CheckFile): readonly string[] {
   const asksForUrl = expect.flatMap(conditionsOf).some(({ testsRequests }) => testsRequests)
   return [...traffic.map(({ url }) => requestedPathOf(url)), ...(asksForUrl ? ['/'] : [])]
@@ -124,7 +144,10 @@ function calleeNameOf({ from, host, port, callees: [callee] }: NamedCall, world:
   return serviceNamed(world, from.namespace, host)?.service.spec.selector ? `${host}:${port}` : host
 }
 
-/** Each has all paths of its container's probes as `probePaths`. */
+/**
+ * Returns a fact for each call of these programs. Its `probePaths` still has all paths that the probes of the container
+ * request.
+ */
 function callsOf(source: ProgramSource, programs: readonly Program[]): readonly CallFact[] {
   if (programs.length === 0) return []
   const first = callsIn(source, source.initial.world, source.index)

@@ -1,6 +1,11 @@
 /**
- * Finds out whether the expectations that held with the plain stand-in hold for every ordinary program, and otherwise on which facts they
- * depend. For example, a release without a readiness probe loses no request only if its server starts at once.
+ * Finds out whether the expectations that held with the plain stand-in hold for every ordinary program, and otherwise
+ * on which facts they depend. For example, a release without a readiness probe loses no request only if its server
+ * starts at once.
+ *
+ * For each entry of `variations.ts`, the search assumes all of its facts at once, and looks for a run that fails. It
+ * shrinks that failure to the facts that decide, and finds the limit of each (`shrink-facts.ts`). That gives one
+ * condition. It then searches again within that limit, because a second fact may break the same expectation.
  */
 
 import type { UndecidedReason } from '../../findings/checks/undecided-wording.ts'
@@ -51,6 +56,10 @@ function brokenBy(failure: ProgramFailure, open: readonly Expectation[]): readon
   return violated && !stepError(failure.run!) ? [violated] : open
 }
 
+/**
+ * Whether two facts are values of the same thing, such as two start-up times of one program. Each call is a thing of
+ * its own.
+ */
 const isSameVariable = (one: ProgramFact, other: ProgramFact): boolean =>
   one.program === other.program && one.type === other.type && (one.type !== 'call' || one === other)
 

@@ -16,6 +16,7 @@ import { cronJobsSeenBy, dueTimesOf } from '../run/seen-jobs.ts'
 import { listsKind } from '../run/seen-objects.ts'
 import type { Programs } from './trials.ts'
 
+/** Whether it is an `always` or a `never` that counts objects, as "at most one backup runs at a time" does. */
 export const limitsCount = (expectation: Expectation): boolean =>
   appliesThroughout(expectation) && conditionsOf(expectation).some(({ readsCounts }) => readsCounts)
 

@@ -1,4 +1,8 @@
-/** Gives the programs in a deployed cluster the facts that a run assumes, without a second installation. */
+/**
+ * Gives the programs in a deployed cluster the facts that a run assumes, without a second installation. For example,
+ * the facts "`web` takes 5s to start" and "`web` calls `db`" become one entry in the image settings of the cluster,
+ * which the stand-in of `web` then obeys.
+ */
 import { act } from '../../../cluster/run.ts'
 import type { AssumedProgram } from '../../../images/registry/image-settings.ts'
 import { groupBy } from '../../../std/group-by.ts'
@@ -8,7 +12,12 @@ import type { InitialState } from '../run/check-run.ts'
 
 const callsAmong = (facts: readonly ProgramFact[]): readonly CallFact[] => facts.filter((fact) => fact.type === 'call')
 
-/** @param configuration Undefined for the one that was deployed, which also stands for those that the search has not seen. */
+/**
+ * Returns the fields that make one version of a program perform its calls: `needs` for a Job or an init container, and
+ * `paths` for a server.
+ * @param configuration The hash that identifies the version. Undefined for the one that was deployed, which also stands
+ *   for those that the search has not seen.
+ */
 function callFieldsOf(calls: readonly CallFact[], configuration?: number): Partial<AssumedProgram> {
   const isMade = ({ onlyIn, exceptIn = [] }: CallFact): boolean =>
     configuration === undefined ? !onlyIn : (onlyIn?.includes(configuration) ?? !exceptIn.includes(configuration))
@@ -24,7 +33,10 @@ function callFieldsOf(calls: readonly CallFact[], configuration?: number): Parti
   return { paths: pathsWithCalls(made, probePaths), ...(hasNewCall && { hasShallowProbes: true }) }
 }
 
-/** All of `facts` are about the same program. It has a further entry for each configuration with other calls. */
+/**
+ * Turns the facts about one program into its settings. Each version whose calls differ from the deployed one gets a
+ * further entry.
+ */
 function versionsFrom(facts: readonly ProgramFact[]): readonly AssumedProgram[] {
   const { workload, container } = facts[0]!.program
   const startup = facts.find((fact) => fact.type === 'startup')

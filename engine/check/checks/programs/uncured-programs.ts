@@ -16,7 +16,9 @@ export function conditionOfFix(
   failure: Omit<ProgramFailure, 'facts'>,
   changedWorkloads: readonly string[],
 ): ProgramCondition | undefined {
-  const sets = factSetsOf(fixed.unknownFacts).slice(0, maySendSigterm(failure.check, failure.run?.injected) ? 2 : 1)
+  // Only the second set has facts about SIGTERM, which matter only if the run may send one.
+  const allSets = factSetsOf(fixed.unknownFacts)
+  const sets = maySendSigterm(failure.check, failure.run?.injected) ? allSets : allSets.slice(0, 1)
   for (const facts of sets.filter(({ length }) => length > 0)) {
     const remaining = remainingFailure(fixed, failure, facts, changedWorkloads)
     const condition = remaining && conditionOf(fixed, withFewestFacts(fixed, remaining))

@@ -90,7 +90,10 @@ function programOf(
 const sendsRequests = ({ traffic, expect }: CheckFile): boolean =>
   traffic !== undefined || expect.flatMap(conditionsOf).some(({ view }) => view === 'requests')
 
-/** Shrinking drops the last facts first, and a report offers to state the first one. Empty if no container runs as a stand-in. */
+/**
+ * Lists the facts for all containers that run as stand-ins. The order matters: shrinking drops the last facts first,
+ * and a report offers to state the first one.
+ */
 function unknownFactsOf(source: ProgramSource): readonly ProgramFact[] {
   const { check, initial } = source
   const all = containersIn(source)

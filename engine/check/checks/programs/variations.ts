@@ -12,11 +12,15 @@ export interface Variation extends Pick<Programs, 'mayStopSteps'> {
 }
 
 export const VARIATIONS: readonly Variation[] = [
+  // Every expectation is tried with ordinary programs, which start slowly, make their calls and outlive SIGTERM.
   { concerns: () => true, factsOf: ({ unknownFacts }) => unknownFacts },
+  // "At most one backup runs at a time" is tried with Jobs that outlast the interval of their CronJob.
   { concerns: limitsCount, factsOf: longJobFactsOf },
+  // "No new Pod is ready before the migration has succeeded" is tried with a long migration.
   { concerns: ordersPodsAfterJob, factsOf: longMigrationFactsOf, mayStopSteps: true },
   {
-    // An expectation about requests has been tried with the calls already.
+    // "The Pods stay ready" is tried with probes that make the calls of their server, as a health check that asks the
+    // database does. An expectation about requests has been tried with the calls already.
     concerns: (expectation) => dependsOnStartedPods(expectation) && !observesRequests(expectation),
     factsOf: (programs) => programs.probeFacts(),
   },

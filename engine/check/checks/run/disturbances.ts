@@ -1,4 +1,12 @@
-/** Records the steps and faults of a run, and follows the cluster's reaction to them. `freshness.ts` says what that means for a monitor. */
+/**
+ * Tracks for how long the cluster is still reacting to the steps and faults of a run, which are called disturbances
+ * here.
+ *
+ * After a node has crashed, for example, its Pods still count as Ready until Kubernetes notices. `beginDisturbance`
+ * keeps the state before the crash and starts a period of reaction. `followReactions` extends that period while the
+ * cluster has unfinished work, and then ends it. `freshness.ts` says what a reaction means for the monitor of an
+ * expectation.
+ */
 
 import type { World } from '../../../cluster/world.ts'
 import { allWorkloads } from '../../../conditions/functions/objects.ts'
@@ -12,10 +20,16 @@ import type { Disturbance } from './freshness.ts'
 import { withMeasuredPeriod } from './measured-period.ts'
 import { snapshotOf } from './monitors.ts'
 
-/** Each may have to be simulated again, and a long series of steps must not make that quadratic. */
+/**
+ * The most states to keep from before overlapping disturbances. Each may have to be simulated again, and a long series
+ * of steps must not make that quadratic.
+ */
 const MAX_STATES_BEFORE = 8
 
-/** The runs without a generated fault have waited for slow effects, and the many others would take several times as long. */
+/**
+ * Whether a reaction may last longer than `REACTION_TIME`, as for a slow rollout. Only the runs without a generated
+ * fault wait that long, because the many others would take several times as long.
+ */
 const awaitsSlowEffects = ({ injected }: CheckRun): boolean => injected.length === 0
 
 /** Keeps the state before a named step, for the function `at`. */
@@ -36,6 +50,8 @@ export function beginDisturbance(run: CheckRun): void {
   for (const monitor of run.monitors) {
     const { provisional, isReached, hasBeenFalse } = monitor
     if (!provisional || !isReached) continue
+    // A condition that was false and then became true has earned its truth. For any other, the state before this
+    // disturbance is kept, to tell later which disturbance made it false.
     monitor.provisional = hasBeenFalse
       ? undefined
       : { undisturbed: withMeasuredPeriod(snapshot, monitor), ...provisional }
@@ -47,13 +63,17 @@ export function beginDisturbance(run: CheckRun): void {
 const generationsIn = (world: World): readonly (number | undefined)[] =>
   allWorkloads({ world }).map(({ metadata }) => metadata.generation)
 
-/** A script that still changes workloads after the first minute never lets the cluster finish. */
+/**
+ * Whether a background script has changed a workload since the reaction was last extended. The cluster would then never
+ * finish.
+ */
 const hasNewBackgroundWork = ({ extendedIn }: Disturbance, world: World): boolean =>
   extendedIn !== undefined &&
   hasBackgroundCommand(world) &&
   !isSameList(generationsIn(extendedIn), generationsIn(world))
 
-function remainderOf<Pending extends Disturbance>(
+/** Returns the disturbance if the cluster is still reacting to it at `time`, with its period extended if necessary. */
+function stillPendingAt<Pending extends Disturbance>(
   run: CheckRun,
   pending: Pending | undefined,
   world: World,
@@ -67,8 +87,8 @@ function remainderOf<Pending extends Disturbance>(
 
 /** Ends or extends the reactions, once everything has happened that was due at `time`. `world` is the state then. */
 export function followReactions(run: CheckRun, world: World, time: Millis): void {
-  run.disturbance = remainderOf(run, run.disturbance, world, time)
-  for (const monitor of run.monitors) monitor.provisional = remainderOf(run, monitor.provisional, world, time)
+  run.disturbance = stillPendingAt(run, run.disturbance, world, time)
+  for (const monitor of run.monitors) monitor.provisional = stillPendingAt(run, monitor.provisional, world, time)
 }
 
 /** The reactions whose rest could still change a verdict. With a `duration`, an invariant is not judged through slow effects. */

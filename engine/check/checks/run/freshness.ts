@@ -1,8 +1,17 @@
 /**
- * Keeps a monitor from accepting a truth that is left over from before a step or a fault, which are called disturbances here. Such a truth is
- * provisional until the cluster has reacted. If the reaction makes the condition false, that is a relapse, and the monitor waits again.
+ * Keeps an expectation from being met by a state that is only left over from before a step or a fault.
  *
- * Copies of the cluster show whether the condition would have become false anyway, as when a Job ends, or only because of a later step.
+ * Suppose that a Check crashes a node, and expects `eventually: ready`. Just after the crash, the Pods on that node
+ * still count as Ready, because Kubernetes has not noticed yet. That must not pass the Check. This file has three terms
+ * for what happens instead:
+ *
+ * - A step or a fault is a disturbance. The cluster reacts to it for a minute or more (`disturbances.ts`).
+ * - A condition that was true before the disturbance is only provisionally true during that reaction
+ *   (`provisionalFor`).
+ * - If the reaction makes it false, that is a relapse (`isRelapse`), and the monitor waits for it to become true again.
+ *
+ * A condition may also become false for another reason, as when a Job ends, or only because of a later step. To tell
+ * those cases apart, a copy of the cluster is run on without the disturbance.
  *
  * The same applies to a `then` that was true from before. The `for` of a `stable` replaces the time of the reaction if
  * it is at least a minute, or longer than `within`. Runs with generated faults, or with a background script that keeps
@@ -47,6 +56,10 @@ export interface Provisional extends Disturbance {
   readonly outdatedUntil?: Millis | undefined
 }
 
+/**
+ * Whether the condition reads a status that its controller has not yet updated to the latest spec, and does not allow
+ * for that.
+ */
 function readsOutdatedStatus({ source, readsStatus }: CelCondition, snapshot: Snapshot): boolean {
   const nodes = 'root' in source ? allNodes(source.root) : []
   const comparesGenerations = nodes.some(
@@ -57,6 +70,7 @@ function readsOutdatedStatus({ source, readsStatus }: CelCondition, snapshot: Sn
 
 type WithCondition = Extract<Expectation, { readonly condition: CelCondition }>
 
+/** Returns one expectation for each operand of an `&&`, so that each can be evaluated by itself. */
 function partsOf(expectation: WithCondition): readonly Expectation[] {
   const { condition } = expectation
   const { source } = condition
@@ -67,7 +81,10 @@ function partsOf(expectation: WithCondition): readonly Expectation[] {
   }))
 }
 
-/** Such an expectation says itself for how long the condition must outlast the step, as in "the Pods run for another 15 seconds". */
+/**
+ * Whether the expectation says itself for how long its condition must outlast the step, as in "the Pods run for another
+ * 15 seconds".
+ */
 const statesItsOwnLength = (expectation: Expectation): boolean =>
   'for' in expectation &&
   expectation.hasExplicitFor === true &&
@@ -76,7 +93,14 @@ const statesItsOwnLength = (expectation: Expectation): boolean =>
 const isSatisfiedIn = (expectation: Expectation, state: Snapshot): boolean =>
   satisfiedItemsIn(expectation, state).length > 0
 
-/** For an expectation that starts to wait for its condition now. Undefined if any state that satisfies it will be fresh. */
+/**
+ * Decides whether an expectation that starts to wait for its condition now must distrust a state that satisfies it.
+ * Undefined if it need not. There are three reasons for distrust:
+ *
+ * 1. The condition was true before the disturbance.
+ * 2. It is true now, and some operands of its `&&` were true before.
+ * 3. It is true now, but reads a status that is about to be rewritten.
+ */
 export function provisionalFor(
   expectation: Expectation,
   disturbance: Disturbance,
@@ -100,6 +124,7 @@ export function provisionalFor(
     : { reaction: reactionUntil(outdatedUntil), statesBefore: [], outdatedUntil }
 }
 
+/** The snapshot `start` with a later world. A measurement of traffic then covers the time up to that world. */
 const continuedTo = (start: Snapshot, world: World): Snapshot => ({
   ...start,
   world,
@@ -116,17 +141,21 @@ function stillSatisfies(expectation: Expectation, start: Snapshot): (world: Worl
 const firstUnsatisfyingState = (expectation: Expectation, start: Snapshot, reaction: Reaction): World | undefined =>
   firstStateWithout(start.world, reaction, stillSatisfies(expectation, start))
 
-/** Whether it is due to the disturbance that the condition is false again in this state. */
+/** Whether the disturbance is the reason why a provisionally true condition is false in this state. */
 export function isRelapse(expectation: Expectation, provisional: Provisional, state: Snapshot): boolean {
   const { reaction, statesBefore, undisturbed, parts, outdatedUntil = -1 } = provisional
-  if (undisturbed && !firstUnsatisfyingState(expectation, undisturbed, reaction)) return false
-  if (state.world.now <= outdatedUntil) return true
-  // If what the step made true becomes false again, the condition describes a moment of the reaction, and not its result.
+  const isDueToLaterDisturbance = undisturbed && !firstUnsatisfyingState(expectation, undisturbed, reaction)
+  if (isDueToLaterDisturbance) return false
+  const restedOnOutdatedStatus = state.world.now <= outdatedUntil
+  if (restedOnOutdatedStatus) return true
+  // If what the step made true becomes false again, the condition describes a moment of the reaction, and not its
+  // result.
   if (parts?.added.some((part) => firstUnsatisfyingState(part, state, reaction))) return false
-  const lost = parts?.old.filter((part) => !isSatisfiedIn(part, state)) ?? [expectation]
-  const isLeftOverFrom = (before: Snapshot): boolean =>
-    lost.some((claim) => wouldHaveLasted(before.world, state.world.now, stillSatisfies(claim, before)))
-  return statesBefore.toReversed().some(isLeftOverFrom)
+  // It is a relapse if something that is false now would still be true in a cluster that had not been disturbed.
+  const nowFalse = parts?.old.filter((part) => !isSatisfiedIn(part, state)) ?? [expectation]
+  const wouldStillHoldFrom = (before: Snapshot): boolean =>
+    nowFalse.some((claim) => wouldHaveLasted(before.world, state.world.now, stillSatisfies(claim, before)))
+  return statesBefore.toReversed().some(wouldStillHoldFrom)
 }
 
 /** For `converges`: whether nothing would have changed any more without a later disturbance. */
@@ -136,7 +165,10 @@ export function wouldHaveStayedQuiet({ undisturbed, reaction }: Provisional): bo
   return !firstStateWithout(undisturbed.world, reaction, (world) => !changedObject({ ...undisturbed, world }, revision))
 }
 
-/** A `wait` cannot watch and see, because the later steps depend on it. */
+/**
+ * Predicts a relapse on a copy of the cluster. A `wait` needs that, because the later steps begin as soon as it is met,
+ * so it cannot watch the reaction itself.
+ */
 export function willRelapse(expectation: Expectation, provisional: Provisional, now: Snapshot): boolean {
   const world = firstUnsatisfyingState(expectation, now, provisional.reaction)
   return world !== undefined && isRelapse(expectation, provisional, continuedTo(now, world))

@@ -1,4 +1,8 @@
-/** Finds the Pods that an expectation is about. */
+/**
+ * Finds the Pods and workloads that an expectation is about. Each function casts a wider net than the one before. For a
+ * condition that names the Service `web`, the first two find the Pods of `web`, and `workloadsBehind` adds the `db`
+ * that they may call.
+ */
 import type { Pod } from '../../../api/types.generated.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
 import { type Snapshot, visibleObjects } from '../../../conditions/functions/objects.ts'
@@ -37,8 +41,9 @@ export function workloadsBehind(
   final: World,
 ): ReadonlySet<string> {
   let pods = unique(expectations.flatMap((expectation) => podsOfWorkloadsIn(expectation, state, final)))
-  for (let known = 0; pods.length > known; ) {
-    known = pods.length
+  let previousCount = 0
+  while (pods.length > previousCount) {
+    previousCount = pods.length
     pods = unique([...pods, ...possibleCalleesOf(state, pods)])
   }
   return new Set(pods.map((pod) => workloadOfPod(state.world, pod)))

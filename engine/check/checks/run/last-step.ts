@@ -14,7 +14,10 @@ import { CHECK_DEFAULTS } from '../file/schema.ts'
 import type { CheckRun } from './check-run.ts'
 import { awaitedReactionsOf } from './disturbances.ts'
 
-/** The others have a deadline of their own, for which the run waits anyway. */
+/**
+ * Whether the expectation is judged for as long as the run lasts. The other two have a deadline, for which the run
+ * waits anyway.
+ */
 const judgesEveryState = ({ is }: Expectation): boolean => is !== 'eventually' && is !== 'converges'
 
 /** The time of the world by which the generated faults have had their effect. */

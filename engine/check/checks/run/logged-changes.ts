@@ -1,4 +1,8 @@
-/** Reads what one write of a step has changed. */
+/**
+ * Helps to tell what a write to the API server has changed. A `LoggedChange` has the object before and after the write.
+ * For example, `kubectl cordon` makes a write that `repelsPods`, and a repeated `kubectl apply` leaves `contentOf` its
+ * object as it was.
+ */
 import type { KubeObject } from '../../../api/object.ts'
 import { LAST_APPLIED_ANNOTATION } from '../../../api/well-known-names.ts'
 import type { LoggedChange } from '../../../etcd/store.ts'
@@ -10,7 +14,7 @@ export const repelsPods = ({ before, after }: LoggedChange): boolean =>
   (jsonAtPath(after, 'spec', 'unschedulable') === true && !jsonAtPath(before, 'spec', 'unschedulable')) ||
   jsonListAt(after, 'spec', 'taints').length > jsonListAt(before, 'spec', 'taints').length
 
-/** Helm writes the record of a release even if the release changes nothing. */
+/** Whether the object is Helm's record of a release, which Helm writes even if the release changes nothing. */
 export const isReleaseRecord = ({ before, after }: LoggedChange): boolean =>
   (after ?? before)!.metadata.labels?.owner === 'helm'
 

@@ -21,13 +21,20 @@ import { workloadOfPod } from './pod-workload.ts'
 import { workloadsConcerning } from './program-gaps.ts'
 import { dependsOnStartedPods } from './unknown-effects.ts'
 
-/** A node that is cordoned or not ready has a taint too. */
+/**
+ * Whether the Pod could be scheduled on the node, as far as cordons and taints go. A node that is not ready has a taint
+ * too.
+ */
 function acceptsPod(world: World, name: string, { spec }: Pod): boolean {
   const node = getObject(world.server.store, 'nodes', name) as Node | undefined
   const { unschedulable, taints = [] } = node?.spec ?? {}
   return node !== undefined && !unschedulable && !hasUntolerated(taints, spec.tolerations)
 }
 
+/**
+ * Describes the move if the Pod was bound outside the zone or node where its claim was first used, and a real disk
+ * would have prevented that.
+ */
 function moveOf({ world, initial, check }: CheckRun, pod: Pod, claim: string): MovedVolume | undefined {
   const spec = getObject(world.server.store, 'persistentvolumeclaims', claim)?.spec
   const scope = initial.guessedVolumeScopes?.get(spec?.storageClassName ?? '')

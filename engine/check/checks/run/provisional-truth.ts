@@ -1,4 +1,10 @@
-/** Updates a monitor whose condition is only provisionally true, by the rules of `freshness.ts`. */
+/**
+ * Updates the monitor of an expectation whose condition is only provisionally true. `freshness.ts` explains that term
+ * with an example, and has the rules. `triggeredItems` applies them to a `when`, and `losesEvidence` to an expectation
+ * that has been met already.
+ *
+ * An item is one object of a `forEach`, and is known by its title. A condition without `forEach` has a single item.
+ */
 
 import type { ConditionValue } from '../../../conditions/evaluate.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
@@ -13,8 +19,11 @@ const itemsThatMayHold = (value: ConditionValue): readonly string[] =>
 type When = Extract<Expectation, { readonly is: 'when' }>
 
 /**
- * The items whose `then` is required now. If a disturbance triggers one while its `then` is still true from before, the trigger may be over by
- * the time that `then` becomes false. Such an item is triggered again at that moment.
+ * Returns the items of a `when` whose `then` is required now. Usually, those are the items whose trigger is true.
+ *
+ * Suppose, though, that the trigger is "a node is cordoned", and that `then` is "two Pods are ready". At the start of a
+ * drain, `then` is still true from before, and by the time that it becomes false, the trigger may be over. So an item
+ * that a disturbance triggers while its `then` is true is watched. If it relapses, it is triggered again.
  */
 export function triggeredItems(
   monitor: ExpectationMonitor,
@@ -24,26 +33,36 @@ export function triggeredItems(
   disturbance: Disturbance | undefined,
 ): readonly string[] {
   const { condition, consequence } = expectation
-  const triggered = itemsThatMayHold(trigger)
   const { provisional, provisionalItems = [] } = monitor
-  const earlier =
+  const triggered = itemsThatMayHold(trigger)
+  const triggeredBefore =
     monitor.triggered ?? itemsThatMayHold(condition.evaluate(disturbance?.statesBefore.at(-1) ?? snapshot))
   monitor.triggered = triggered
+
   const watched = provisional ? provisionalItems : []
-  const added = disturbance ? triggered.filter((title) => !earlier.includes(title) && !watched.includes(title)) : []
-  if (watched.length + added.length === 0) return triggered
-  const values = valuesByItem(consequence.evaluate(snapshot))
-  monitor.provisionalItems = [...watched, ...added].filter((title) => values.get(title)?.mustHold)
+  const isNew = (item: string): boolean => !triggeredBefore.includes(item) && !watched.includes(item)
+  const newlyTriggered = disturbance ? triggered.filter(isNew) : []
+  if (watched.length === 0 && newlyTriggered.length === 0) return triggered
+
+  // Go on watching the items whose `then` is true.
+  const thenByItem = valuesByItem(consequence.evaluate(snapshot))
+  monitor.provisionalItems = [...watched, ...newlyTriggered].filter((item) => thenByItem.get(item)?.mustHold)
   if (monitor.provisionalItems.length === 0) monitor.provisional = undefined
   else if (!provisional) {
     monitor.provisional = provisionalFor(expectation, disturbance!, snapshot)
     monitor.hasBeenFalse = false
   }
-  const lost = watched.filter((title) => values.get(title)?.mustHold === false && !triggered.includes(title))
-  return lost.length > 0 && isRelapse(expectation, provisional!, snapshot) ? [...triggered, ...lost] : triggered
+
+  // Trigger those again whose `then` has become false after their trigger was over.
+  const nowFalse = watched.filter((item) => thenByItem.get(item)?.mustHold === false && !triggered.includes(item))
+  const hasRelapsed = nowFalse.length > 0 && isRelapse(expectation, provisional!, snapshot)
+  return hasRelapsed ? [...triggered, ...nowFalse] : triggered
 }
 
-/** For a monitor that is provisionally met. Returns whether it has lost its evidence, and so waits again. */
+/**
+ * Evaluates an expectation that is provisionally met. After a relapse, it resets the monitor, so that it waits again,
+ * and returns true. If the condition is false for another reason, the expectation stays met for good.
+ */
 export function losesEvidence(monitor: ExpectationMonitor, expectation: StateExpectation, snapshot: Snapshot): boolean {
   const value = expectation.condition.evaluate(snapshot)
   if (value.missingMeasurement || (isSatisfied(expectation, value) && value.items?.size !== 0)) return false

@@ -1,6 +1,12 @@
 /**
- * RBAC refuses a request with a misspelt name just as it refuses a forbidden one, and kubectl gives up if it may not even read its object.
- * This file finds a refusal that therefore says nothing about what the step meant to attempt.
+ * Finds out whether a step with `refused` was refused for the wrong reason, and so has tested nothing. That happens in
+ * two ways.
+ *
+ * The step may have a misspelt name. RBAC refuses `kubectl get secrets --as=alcie` just as it should refuse `alice`,
+ * whatever `alice` may do.
+ *
+ * Or kubectl may give up early. `kubectl scale` first reads its object, so if only that read is forbidden, the refusal
+ * does not show that the user cannot scale.
  *
  * Parses text from: the API server.
  */
@@ -39,7 +45,10 @@ export function deniedAccessOf({ requests }: ClientCall, world: World): readonly
     })
 }
 
-/** The name of an admission policy that has refused a request, and that matches no update, by which the same object might be reached. */
+/**
+ * Names a ValidatingAdmissionPolicy that has refused a request, but matches only CREATE, so that an update could get
+ * around it.
+ */
 export function createOnlyPolicyIn({ calls }: ScriptLog, world: World): string | undefined {
   const errors = calls.flatMap(({ requests }) => requests.filter(isRefusal)).map(({ error }) => error)
   const policies = listObjects(
@@ -60,7 +69,10 @@ const flagValues = (argv: readonly string[], flag: string): readonly string[] =>
     return argv[index - 1] === flag ? word : []
   })
 
-/** A user or a group that no binding names may stand for any stranger, unless it resembles a subject that one does name. */
+/**
+ * Finds a mistake in `--as` or `--as-group`. A ServiceAccount must exist. A user or a group that no binding names may
+ * stand for any stranger, so it is a mistake only if it resembles a subject that a binding does name.
+ */
 function unknownSubjectOf({ argv, requests }: ClientCall, world: World): UnrelatedRefusal | undefined {
   const user = requests.find(({ impersonated }) => impersonated)?.impersonated
   if (user === undefined) return undefined
@@ -84,7 +96,9 @@ function unknownSubjectOf({ argv, requests }: ClientCall, world: World): Unrelat
   return suggestion ? { type: 'unknown-name', kind: 'user', name: user, suggestion } : undefined
 }
 
-/** A name that does not exist matters only if the request could have been allowed with a similar one. */
+/**
+ * Finds a misspelt namespace or object name. It counts only if the request could have been allowed with the right one.
+ */
 function unknownTargetOf(access: AccessQuery, { argv }: ClientCall, world: World): UnrelatedRefusal | undefined {
   const { namespace = '', name = '' } = access
   const namespaces = namesOf(world, 'namespaces')
@@ -114,6 +128,10 @@ const REQUESTS_AFTER_READ: readonly (readonly [commands: string, request: Partia
   ['logs', { verb: 'get', group: '', resource: 'pods', subresource: 'log' }],
 ]
 
+/**
+ * Finds a command that stopped at a refused read, although RBAC would have allowed the request that it was about to
+ * send.
+ */
 function unsentRequestOf(read: AccessQuery, { argv }: ClientCall, world: World): UnrelatedRefusal | undefined {
   if (!['get', 'list'].includes(read.verb) || argv.includes('get')) return undefined
   const creates =

@@ -12,8 +12,9 @@ function serviceSelectsPod(service: KubeObject, pod: KubeObject): boolean {
 }
 
 /**
- * Whether an object has the same top-level owner as an involved object or as a Pod behind an involved Service, or is
- * the node of such a Pod.
+ * Returns a test of whether an object belongs to the involved ones. It does if it has the same top-level owner as one
+ * of them, or as a Pod behind an involved Service. The nodes of such Pods belong to them too.
+ * @param objects The Pods and their owners, among which owner references are followed.
  */
 export function relatedTo(
   involvedObjects: readonly KubeObject[],

@@ -1,4 +1,7 @@
-/** Makes a state that a condition can be evaluated in, but that cannot be simulated, because no component has seen the changes. */
+/**
+ * Puts objects straight into the store of a snapshot, to ask "would the condition still hold if …?", for example if a
+ * Pod were on another node. The result can be evaluated but not simulated, because no component has seen the changes.
+ */
 
 import { type KubeObject, keyOf } from '../../../api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../../api/schema-table.ts'

@@ -1,4 +1,10 @@
-/** A deleted Pod stays Ready until it stops, although Services and budgets no longer count it. An invariant may hold only thanks to that. */
+/**
+ * Finds an `always` or a `never` that holds only because it counts terminating Pods as ready.
+ *
+ * A deleted Pod keeps its Ready condition until it stops, although Services and PodDisruptionBudgets no longer count
+ * it. So "at least two Pods are ready" can hold throughout a drain in which only one Pod gets requests. To notice that,
+ * the condition is evaluated again with the terminating Pods marked as not ready.
+ */
 
 import { isDeleting } from '../../../api/object.ts'
 import type { Pod } from '../../../api/types.generated.ts'
@@ -43,8 +49,10 @@ function holdsIfUnready(expectation: Expectation, snapshot: Snapshot, pods: read
 }
 
 /**
- * The expectation must be satisfied in this state. One that speaks of `deletionTimestamp` knows about terminating Pods.
- * @param areRequestsTested kube-proxy falls back on terminating Pods if no other is ready, and the Check will notice if that fails.
+ * Whether an expectation that is satisfied in this state would not be without its terminating Pods. One that mentions
+ * `deletionTimestamp` is exempt, because its author has thought of them.
+ * @param areRequestsTested The Check also sends requests. If a workload has only terminating Pods, they may then count,
+ *   because kube-proxy falls back on them, and the Check will notice if that fails.
  */
 export function needsTerminatingPods(
   expectation: Expectation,

@@ -24,6 +24,7 @@ export function watchStepImageMistakes(setup: TrafficSetup): StepImageMistakes {
   const examined = new Set<string>()
   const observe = (world: World): void => {
     if (found.length > 0 || !setup.rules.some(({ paths }) => paths)) return
+    // The search for mistakes is repeated only when requests reach a new path of a container whose rule has `paths`.
     const before = examined.size
     for (const { server, rule, pathKey } of usedHandlers(world, world.traffic!.graph))
       if (writtenRuleOf(setup, rule)?.paths) examined.add(`${server.workload} ${rule.match} ${pathKey}`)

@@ -17,6 +17,10 @@ import { isEnabled, LINTS } from '../../rules/lints/lints.ts'
 import { runLints } from '../../rules/run-lints.ts'
 import { UNSIMULATED_RULES } from './unsimulated-rules.ts'
 
+/**
+ * Pairs a manifest with its live object in this world. It gives nothing for a custom resource, or if the object does
+ * not exist.
+ */
 function asApplied(manifest: Manifest, world: World): AppliedManifest | readonly [] {
   const served = builtInKindOf(manifest)
   if (!served) return []

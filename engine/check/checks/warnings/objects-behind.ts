@@ -1,7 +1,7 @@
 /**
- * Finds the objects in which a mistake could break an expectation. For `ready('deployment/web')`, those are the Deployment and the workloads
- * that it calls, their ConfigMaps and Secrets, and the NetworkPolicies that select their Pods. If the expectation is about requests, their
- * Services and Ingresses count too.
+ * Finds the objects in which a mistake could break an expectation. If it is about the Deployment `web`, those are that
+ * Deployment and the workloads that it calls, their ConfigMaps and Secrets, and the NetworkPolicies that select their
+ * Pods. If the expectation is about requests, their Services and Ingresses count too.
  */
 import type { KubeObject } from '../../../api/object.ts'
 import { matchesSelector } from '../../../api/selector.ts'

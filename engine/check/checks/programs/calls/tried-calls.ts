@@ -30,7 +30,10 @@ export interface InferredCalls {
 /** A call whose protocol is unknown only opens a connection. */
 const asConnection = (call: NamedCall): TriedCall => ({ ...call, url: `${call.host}:${call.port}` })
 
-/** A headless Service does not limit the ports of its Pods. */
+/**
+ * Whether the call goes to a port that its Service does not have. A headless Service does not limit the ports of its
+ * Pods.
+ */
 function namesMissingPort({ world }: Application, { from, host, port }: NamedCall): boolean {
   const { selector, clusterIP, ports = [] } = serviceNamed(world, from.namespace, host)?.service.spec ?? {}
   return selector !== undefined && (clusterIP ?? 'None') !== 'None' && !ports.some((one) => one.port === port)
@@ -48,6 +51,7 @@ function isScaledToZero({ index }: Application, { metadata, spec }: Service): bo
 const mayBeAllowedElsewhere = ({ index }: Application, { from, callees }: NamedCall): boolean =>
   [from, ...callees].some(({ namespace }) => index.hasThirdPartyPolicies(namespace))
 
+/** The calls that servers make for each request: those that work, and those that would fail in a real cluster too. */
 function callsForRequests(application: Application, named: readonly NamedCall[]): readonly TriedCall[] {
   const { calls, failing } = workingCallsOf(application, named)
   const blocked = failing

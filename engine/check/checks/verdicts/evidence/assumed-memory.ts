@@ -56,16 +56,18 @@ const memoryReasonsIn = (root: Node): readonly Node[] =>
   allNodes(root).filter((node) => LACK_OF_MEMORY.test(stringLiteral(node) ?? ''))
 
 /**
- * `reason == 'OOMKilled'` requires a lack of memory if it is expected to be true, and `reason != 'OOMKilled'` if it is expected to be false.
- * A term that has the reason inside a macro, as `pods.filter(p, ...).size() == 1` does, is not known to require it.
+ * Whether the term requires a lack of memory. `reason == 'OOMKilled'` does if it is expected to be true, and
+ * `reason != 'OOMKilled'` if it is expected to be false. A term that has the reason inside a macro, as
+ * `pods.filter(p, ...).size() == 1` does, is not known to require it.
  */
 const requiresMatch = ({ node, expected }: Term): boolean =>
   isCallOf(node, expected ? '_==_' : '_!=_') &&
   !allNodes(node).some((part) => part.kind === 'walk' && memoryReasonsIn(part).length > 0)
 
 /**
- * An expectation may also require a lack of memory, as a test of a limit does. If that held, the kill has happened. Every other mention
- * counts as a ban, including one that is in no term, as in the filter of `!pods.filter(p, ...).exists(p, ...)`.
+ * Whether the expectation forbids a lack of memory, as "no container is OOMKilled" does. It may instead require one, as
+ * a test of a limit does, and if that held, the kill has happened. Every other mention counts as a ban, including one
+ * that is in no term, as in the filter of `!pods.filter(p, ...).exists(p, ...)`.
  */
 function bansLackOfMemory(expectation: StateExpectation): boolean {
   const { source, text } = requiredConditionOf(expectation)
@@ -79,7 +81,7 @@ function bansLackOfMemory(expectation: StateExpectation): boolean {
   return memoryReasonsIn(source.root).some((reason) => banned.includes(reason) || !required.includes(reason))
 }
 
-function assumptionBehindBan(expectation: Expectation, state: Snapshot): AssumedMemory | undefined {
+function assumptionBehindOomBan(expectation: Expectation, state: Snapshot): AssumedMemory | undefined {
   if (expectation.is === 'converges' || expectation.is === 'steady' || expectation.is === 'refused') return undefined
   const { world } = state
   const ban = requiredConditionOf(expectation)
@@ -112,7 +114,10 @@ function objectsAtMaximum(autoscaler: HorizontalPodAutoscaler, target: Deploymen
   ] as KubeObject[]
 }
 
-/** A bound that also holds at `maxReplicas`, such as "at least two Pods are ready", does not depend on the memory. */
+/**
+ * Whether the expectation would fail at `maxReplicas`. One that holds there too, such as "at least two Pods are ready",
+ * does not depend on the memory.
+ */
 function dependsOnScale(expectation: Expectation, state: Snapshot, atMaximum: readonly KubeObject[]): boolean {
   if (!('condition' in expectation)) return false
   const scaled = withStoredObjects(state, atMaximum)
@@ -152,7 +157,7 @@ export function assumedMemoryOf(run: CheckRun, expectation: Expectation): Assume
     ? (listObjects(run.world.server.store, AUTOSCALERS) as readonly HorizontalPodAutoscaler[])
     : []
   return (
-    assumptionBehindBan(expectation, state) ??
+    assumptionBehindOomBan(expectation, state) ??
     autoscalers.flatMap((autoscaler) => assumptionBehindReplicas(expectation, state, autoscaler) ?? [])[0]
   )
 }

@@ -1,4 +1,8 @@
-/** Finds a Job whose outcome an expectation reads, although only an undescribed stand-in ran in it, and that always succeeds. */
+/**
+ * Finds an expectation that a Job succeeds, although only a stand-in ran in that Job. Unless an image rule describes
+ * it, a stand-in always succeeds. So "the migration completes" holds whatever the real migration does, and the verdict
+ * gets a remark that says so.
+ */
 
 import type { Pod } from '../../../../api/types.generated.ts'
 import { imageSettingsOf } from '../../../../cluster/configure-images.ts'
@@ -15,7 +19,7 @@ const READS_OUTCOME = /succe|fail|complet|active/i
 export const readsOutcomeOfJobs = (expectation: Expectation): boolean =>
   conditionsOf(expectation).some(({ readsStatus, text }) => readsStatus && READS_OUTCOME.test(text))
 
-/** Returns the image. */
+/** Returns the image of the first such stand-in. */
 export function assumedSuccessOf(run: CheckRun, expectation: Expectation): string | undefined {
   if (!readsOutcomeOfJobs(expectation)) return undefined
   const state = snapshotOf(run)

@@ -20,6 +20,7 @@ function isChange(write: LoggedChange): boolean {
 /** The writes that do more than keep the records of kubectl or Helm. */
 export const changesMadeBy = ({ writes }: PerformedStep): readonly LoggedChange[] => writes.filter(isChange)
 
+/** Whether the write is to a ConfigMap or a Secret. */
 export const isSetting = ({ resource }: LoggedChange): boolean => resource === 'configmaps' || resource === 'secrets'
 
 /** The nodes that a step has given a fault, has closed to Pods, or has logged in to. */
@@ -48,19 +49,25 @@ export const changesReplicas = ({ before, after }: LoggedChange): boolean =>
 export const createsPods = ({ writes }: PerformedStep): boolean =>
   writes.some((write) => changesTemplate(write) || changesReplicas(write))
 
-/** Whether a step has given Pods a fault, or has taken Pods that it selects or names from their workload. `final` is the end of the run. */
+/**
+ * Whether a step was aimed at certain Pods, and has disrupted them, as `kubectl scale deployment/worker --replicas=0`
+ * does. A step that hits a node is not aimed at any Pod.
+ * @param final The end of the run.
+ */
 export function hasDisruptedItsTarget(performed: PerformedStep, final: World): boolean {
   const { step, before } = performed
   if (nodesHitBy(performed).length > 0) return false
-  const hit = podsHitBy(performed)
-  if ('fault' in step) return hit.length > 0
-  const words = 'run' in step ? step.run.split(/[^\w.-]+/) : []
-  const named = changesMadeBy(performed).flatMap(({ before: object }) =>
-    object && words.includes(object.metadata.name) ? workloadOfObject(before, object) : [],
-  )
+  const hitPods = podsHitBy(performed)
+  if ('fault' in step) return hitPods.length > 0
+
+  // A Pod has left its workload if it is gone at the end, or if it was relabelled and no longer has that owner.
   const finalWorkloads = new Map(activePodsOf(final).map((pod) => [pod.metadata.uid, workloadOfPod(final, pod)]))
   const hasLeft = (pod: Pod): boolean => finalWorkloads.get(pod.metadata.uid) !== workloadOfPod(before, pod)
-  return (
-    hit.some(hasLeft) || activePodsOf(before).some((pod) => hasLeft(pod) && named.includes(workloadOfPod(before, pod)))
+  if (hitPods.some(hasLeft)) return true
+
+  const wordsOfScript = 'run' in step ? step.run.split(/[^\w.-]+/) : []
+  const namedWorkloads = changesMadeBy(performed).flatMap(({ before: object }) =>
+    object && wordsOfScript.includes(object.metadata.name) ? workloadOfObject(before, object) : [],
   )
+  return activePodsOf(before).some((pod) => hasLeft(pod) && namedWorkloads.includes(workloadOfPod(before, pod)))
 }

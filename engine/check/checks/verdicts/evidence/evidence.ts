@@ -1,11 +1,16 @@
 /**
- * Decides whether an expectation that no run violated has held. Evidence counts only if it could have come out otherwise, so it must be:
+ * Decides whether an expectation that no run violated has really held. For example, "no request fails" is not violated
+ * by a release that changes nothing, but it has not been tested either.
+ *
+ * The runs count as evidence only if they could have come out otherwise. So the evidence must be:
  *
  * - fresh: the cluster had reacted to the steps and faults. The monitors see to that during a run (`run/freshness.ts`).
  * - independent: it does not rest on a guess of kubefold's, or on luck.
  * - for the claimed reason: the names in the condition match something, and its situation occurred.
  *
- * Evidence that counts still has a scope, which the remarks of the verdict state. Checks, the library and the trials of fixes all end here.
+ * `evidenceFor` asks the other files of this folder in turn. The first that finds a gap makes the verdict inconclusive.
+ * If none does, the expectation has held, with remarks on what that does not mean. Checks, the library and the trials
+ * of fixes all end here.
  */
 
 import type { NameReference } from '../../../../conditions/name-reference.ts'
@@ -68,9 +73,12 @@ export const unmatchedReferences = ({ result }: FinishedSearch, expectation: Exp
     .flatMap((condition) => condition.references)
     .filter((reference) => result.unmatched.has(reference))
 
-const restingOn = (dependency: CheckProblemText | undefined): EvidenceGap | undefined =>
+const notModelledGap = (dependency: CheckProblemText | undefined): EvidenceGap | undefined =>
   dependency && { type: 'not-modelled', dependency }
 
+/**
+ * Finds an expectation that had nothing to judge, such as one whose selector matches no Pod, or whose Job never ran.
+ */
 function missingSubjectOf(search: FinishedSearch, expectation: Expectation): EvidenceGap | undefined {
   const jobs = untestedJobsOf(search, expectation)
   if (jobs && leavesUnreached(jobs, expectation, search.initial)) return jobs
@@ -81,6 +89,7 @@ function missingSubjectOf(search: FinishedSearch, expectation: Expectation): Evi
   return mismatch && { type: 'unmatched-name', mismatch }
 }
 
+/** Finds an expectation that was never put to the test, such as a `when` whose trigger was never true. */
 function missingSituationOf(
   { result: { runs, reached, firstRun } }: FinishedSearch,
   expectation: Expectation,
@@ -93,6 +102,7 @@ function missingSituationOf(
   return sources.length > 0 ? { type: 'never-measured', sources } : { type: 'never-evaluated', runs }
 }
 
+/** Finds an expectation that was settled before the faults that it is meant to outlast. */
 function stalenessOf(search: FinishedSearch, expectation: Expectation): EvidenceGap | undefined {
   if (search.result.injected.size === 0 && awaitsMissingFault(search, expectation)) return { type: 'no-last-fault' }
   return endedBeforeFaults(search.check, search.initial, search.result, expectation)
@@ -125,7 +135,10 @@ function otherReasonOf(
   return firstRun && (assumedMemoryOf(firstRun, expectation) ?? assumedExitOf(firstRun, expectation))
 }
 
-function untriedWaysAround(
+/**
+ * Lists the related cases that the expectation leaves open, such as another way to get a permission that it forbids.
+ */
+function uncoveredCasesOf(
   search: FinishedSearch,
   expectation: Expectation,
   omissions: readonly Omission[],
@@ -151,7 +164,12 @@ function untriedWaysAround(
   ])
 }
 
-function scopeOf(search: FinishedSearch, expectation: Expectation, omissions: readonly Omission[]): readonly string[] {
+/** Returns the remarks of a verdict `held`, each of which says what that verdict does not mean. */
+function remarksOn(
+  search: FinishedSearch,
+  expectation: Expectation,
+  omissions: readonly Omission[],
+): readonly string[] {
   const { check, initial, result } = search
   const { firstRun, finalWorld = initial.world } = result
   const misleading = result.misleadingReadiness.get(expectation)
@@ -173,32 +191,35 @@ function scopeOf(search: FinishedSearch, expectation: Expectation, omissions: re
     violatedAt !== undefined && installationCaveat(violatedAt),
     latencyCaveat(check, expectation, result.traffic),
     spared.length > 0 && sparedSingletonCaveat(spared),
-    ...untriedWaysAround(search, expectation, omissions).map((way) => `but ${way}`),
+    ...uncoveredCasesOf(search, expectation, omissions).map((way) => `but ${way}`),
   ]
   return remarks.filter((remark) => typeof remark === 'string')
 }
 
-/** A Check says which load it is about with its traffic, or with a step that does something, such as a release whose starts take CPU. */
+/**
+ * Whether the Check says which load it is about: with its traffic, or with a step that does something, such as a
+ * release whose starts take CPU.
+ */
 const statesLoad = ({ check, result: { firstRun } }: FinishedSearch): boolean =>
   check.traffic !== undefined ||
   (firstRun?.performed ?? []).some((performed) => !('run' in performed.step) || changesMadeBy(performed).length > 0)
 
 export function evidenceFor(search: FinishedSearch, expectation: Expectation): Evidence {
   const { result, routes } = search
-  const unusable = restingOn(result.unmodelled.get(expectation)) ?? missingSubjectOf(search, expectation)
+  const unusable = notModelledGap(result.unmodelled.get(expectation)) ?? missingSubjectOf(search, expectation)
   if (unusable) return { gap: unusable }
   // Luck may also be why a situation did not occur, as when no Pod was in the zone that crashed.
   const luck = result.firstRun && luckyPlacementOf(result.firstRun, expectation)
   const gap =
-    restingOn(luck?.isDecisive ? describeLuckyPlacement(luck) : undefined) ??
+    notModelledGap(luck?.isDecisive ? describeLuckyPlacement(luck) : undefined) ??
     missingSituationOf(search, expectation) ??
     stalenessOf(search, expectation) ??
-    restingOn(describeUnmodelledSettings(routes?.settingsOf(expectation) ?? [])) ??
+    notModelledGap(describeUnmodelledSettings(routes?.settingsOf(expectation) ?? [])) ??
     untestedStepsGapOf(search, expectation)
   if (gap) return { gap }
   const omissions = omissionsOf(expectation, finalStateOf(search), statesLoad(search))
   const otherReason = otherReasonOf(search, expectation, omissions)
   if (otherReason) return { gap: { type: 'not-modelled', dependency: describeUnmodelled(otherReason) } }
-  const remarks = scopeOf(search, expectation, omissions)
+  const remarks = remarksOn(search, expectation, omissions)
   return { remarks: luck ? [...remarks, `but ${describeLuckyPlacement(luck).message}`] : remarks }
 }

@@ -59,7 +59,10 @@ export function testsIsolation(run: CheckRun): boolean {
   return missed.every((one) => hasDisruptedItsTarget(one, run.world))
 }
 
-/** A harmless step is no gap beside others that were a test. A release that releases nothing is, unless they have replaced Pods. */
+/**
+ * Returns the step to report as idle, if any. A step that misses the application is not reported if another one has
+ * reached it. A release that changes nothing is reported even then, unless another step has replaced Pods.
+ */
 const idleStepIn = memoize((run: CheckRun): IdleStep | undefined => {
   const { performed } = run
   const emptyRelease = performed.find((one) => isEmptyRelease(one) && isMeantToDisturb(run, one))
@@ -69,24 +72,31 @@ const idleStepIn = memoize((run: CheckRun): IdleStep | undefined => {
   return idleStepFrom(missed.find((one) => !hasDisruptedItsTarget(one, run.world)) ?? missed[0]!)
 })
 
-/** A rule about the manifests, a ban, and a condition that had to become true first have their evidence without the steps. */
+/**
+ * Whether the expectation needs the idle step in order to be tested. "No request fails" does. A rule about the
+ * manifests, a ban on connections, and a condition that had to become true first have their evidence without it.
+ */
 function restsOnSteps(run: CheckRun, expectation: Expectation, { stepNumber }: IdleStep): boolean {
   const { check, initial } = run
   if (!('condition' in expectation) || conditionsOf(expectation).every(isBanOnConnections)) return false
-  const position = check.steps.findIndex((step) => 'wait' in step && step.wait === expectation)
-  if (position >= 0 && position < stepNumber) return false
+  const indexOfWait = check.steps.findIndex((step) => 'wait' in step && step.wait === expectation)
+  const isWaitBeforeIdleStep = indexOfWait >= 0 && indexOfWait < stepNumber
+  if (isWaitBeforeIdleStep) return false
   if (measuresTraffic(expectation)) return true
+
   const isAboutPods = testsApplication(expectation) || conditionsOf(expectation).some(({ view }) => view !== 'api')
   if (!isAboutPods || expectation.is === 'sometimes' || expectation.is === 'when') return false
   if (expectation.is !== 'eventually') return podsOfWorkloadsIn(expectation, initial, run.world).length > 0
+
+  // An `eventually` is untested if it applies after the steps, and was true from the start without ever having to wait.
   const { appliesFrom } = expectation
   if (appliesFrom === START_POINTS.installStart || appliesFrom === START_POINTS.deployed) return false
-  // Any write to a Deployment makes rolledOut() false until its controller has seen it.
+  // Any write to a Deployment makes rolledOut() false until its controller has seen it, so that wait shows nothing.
   const hasWaited = monitorIn(run, expectation)?.hasBeenFalse && !awaitsRollout(expectation)
   return !hasWaited && satisfiesExpectation(expectation, initial)
 }
 
-/** `run` has no generated fault. */
+/** Returns the idle step that has left this expectation untested, if any. `run` has no generated fault. */
 export function idleStepOf(run: CheckRun, expectation: Expectation): IdleStep | undefined {
   const idle = idleStepIn(run)
   if (idle?.type === 'changed-nothing' && run.check.allowsStepWithoutChange) return undefined

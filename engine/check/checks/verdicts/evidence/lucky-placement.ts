@@ -1,9 +1,9 @@
 /**
- * Finds an expectation that held thanks to where the scheduler happened to put the Pods, by trying other placements
- * that their specs allow.
+ * Finds an expectation that held only thanks to where the scheduler happened to put the Pods.
  *
- * A condition that reads where Pods run is evaluated here with the Pods on other nodes. If steps or faults hit nodes,
- * `placement-trials.ts` repeats the whole run.
+ * For example, "the replicas of `web` run on different nodes" may be true although no anti-affinity requires it. Such a
+ * condition reads where Pods run, so it is evaluated here again, with the Pods on other nodes that their specs allow.
+ * If steps or faults hit nodes, that is not enough, and `placement-trials.ts` repeats the whole run.
  */
 
 import type { Pod } from '../../../../api/types.generated.ts'
@@ -25,13 +25,19 @@ import { withStoredObjects } from '../../run/stored-objects.ts'
 import { movablePodsOf, placedOn, zoneOfNode } from './other-placements.ts'
 import { tryOtherPlacements, untriedCrowdingOf } from './placement-trials.ts'
 
-/** Nodes that differ only in their names are alike, unless `text` names them. */
+/**
+ * Returns one worker node of each sort. Nodes that differ only in their names are alike, unless the condition's `text`
+ * names them.
+ */
 const distinctNodesOf = (world: World, text = ''): readonly string[] =>
   distinctBy(workerNodes(world), (node) =>
     text.includes(node) ? node : JSON.stringify({ ...nodeLabelsOf(world, node), [HOSTNAME_LABEL]: '' }),
   )
 
-/** After these steps, Pods are where they are because of nodes that were closed to them, and that may be open again at the end. */
+/**
+ * Whether a step may keep Pods off a node, as a drain does. The placement at the end of the run then says little,
+ * because that node may be open again.
+ */
 const closesNodes = ({ steps }: CheckFile): boolean =>
   steps.some((step) =>
     'run' in step
@@ -39,7 +45,10 @@ const closesNodes = ({ steps }: CheckFile): boolean =>
       : 'fault' in step && !/^(Pod|Container)/.test(step.fault),
   )
 
-/** Other placements exist only in the API, so `pods` takes the place of `runningPods()`. */
+/**
+ * Rewrites the expectation so that it can be evaluated on a made-up placement. That placement exists only in the API
+ * objects, so `pods` takes the place of `runningPods()`.
+ */
 function claimAboutStoredPods(expectation: StateExpectation): StateExpectation {
   const written = requiredConditionOf(expectation)
   const isBan = expectation.is === 'never'
@@ -52,7 +61,10 @@ function claimAboutStoredPods(expectation: StateExpectation): StateExpectation {
 
 const SCHEDULING_FIELDS = ['affinity', 'topologySpreadConstraints', 'nodeSelector', 'nodeName', 'tolerations']
 
-/** A condition that applies later may say that a drain has emptied a node that it names, or be about a rule that a step adds. */
+/**
+ * Whether the condition is also meant for the state before the steps. One that applies later may not be: it may say
+ * that a drain has emptied a node, or be about a scheduling rule that a step adds.
+ */
 function canJudgeInitialPlacement(run: CheckRun, { is, appliesFrom, text }: Expectation): boolean {
   if (appliesFrom === START_POINTS.deployed && is !== 'when') return true
   const rulesIn = (state: Snapshot): unknown =>
@@ -64,47 +76,62 @@ function canJudgeInitialPlacement(run: CheckRun, { is, appliesFrom, text }: Expe
   return !namesNode && jsonEquals(rulesIn(run.initial), rulesIn(snapshotOf(run)))
 }
 
-/** For a condition on where Pods run. It tries all workloads near one node, and each near a node of its own. */
-function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
-  if (!('condition' in expectation) || expectation.is === 'steady' || expectation.is === 'sometimes') return undefined
-  const { text, listText = '' } = requiredConditionOf(expectation)
-  const state = closesNodes(run.check) ? run.initial : { ...snapshotOf(run), stepStarts: undefined }
-  const { world } = state
-  // A controller such as the descheduler may be what corrects the placement.
-  if (!/nodeName|topology\.kubernetes\.io/.test(text + listText) || world.userControllers) return undefined
-  if (state === run.initial && !canJudgeInitialPlacement(run, expectation)) return undefined
-  const claim = claimAboutStoredPods(expectation)
-  if (!satisfiesExpectation(claim, state)) return undefined
-  const pods = movablePodsOf(expectation, state, run.world)
-  const workloads = unique(pods.map((pod) => workloadOfPod(world, pod)))
+/** Says to which nodes a Pod is steered, the most favoured first. */
+type FavouredNodes = (pod: Pod) => readonly string[]
+
+/**
+ * Returns the placements to try. For each sort of node, one crowds all Pods onto such a node, or else into its zone,
+ * which breaks a condition that they are spread. The last gives each workload a node of its own, which breaks a
+ * condition that they are together.
+ */
+function placementsToTry(world: World, workloads: readonly string[], conditionText: string): readonly FavouredNodes[] {
   const nodes = workerNodes(world)
-  const near = (node: string): readonly string[] => [
+  const nodeAndItsZone = (node: string): readonly string[] => [
     node,
     ...nodes.filter((other) => zoneOfNode(world, other) === zoneOfNode(world, node)),
   ]
-  const targets = [
-    ...distinctNodesOf(world, text).map((node) => () => near(node)),
-    (pod: Pod) => near(nodes[workloads.indexOf(workloadOfPod(world, pod)) % nodes.length]!),
-  ]
-  for (const isByChance of [true, false]) {
-    const placed = targets
-      .map((targetOf) => placedOn(world, pods, targetOf, isByChance))
-      .find((other) => other && !satisfiesExpectation(claim, withStoredObjects(state, other)))
-    if (placed)
-      return {
-        type: 'other-nodes',
-        workloads,
-        nodes: unique(placed.map(({ spec }) => spec.nodeName!)),
-        isByChance,
-        isDecisive: isByChance,
-      }
+  const together = distinctNodesOf(world, conditionText).map((node) => () => nodeAndItsZone(node))
+  const apart: FavouredNodes = (pod) =>
+    nodeAndItsZone(nodes[workloads.indexOf(workloadOfPod(world, pod)) % nodes.length]!)
+  return [...together, apart]
+}
+
+/** Looks for another placement in which a condition on where Pods run is false. */
+function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
+  if (!('condition' in expectation) || expectation.is === 'steady' || expectation.is === 'sometimes') return undefined
+  const { text, listText = '' } = requiredConditionOf(expectation)
+  const readsPlacement = /nodeName|topology\.kubernetes\.io/.test(text + listText)
+  if (!readsPlacement) return undefined
+  const state = closesNodes(run.check) ? run.initial : { ...snapshotOf(run), stepStarts: undefined }
+  const { world } = state
+  // A controller such as the descheduler may be what corrects the placement.
+  if (world.userControllers) return undefined
+  if (state === run.initial && !canJudgeInitialPlacement(run, expectation)) return undefined
+  const claim = claimAboutStoredPods(expectation)
+  if (!satisfiesExpectation(claim, state)) return undefined
+
+  const pods = movablePodsOf(expectation, state, run.world)
+  const workloads = unique(pods.map((pod) => workloadOfPod(world, pod)))
+  const placements = placementsToTry(world, workloads, text)
+  // A placement that follows the preferences of the Pods can come about by mere chance, so it decides the verdict. One
+  // that goes against them only adds a remark.
+  for (const followsPreferences of [true, false]) {
+    const violatingPods = placements
+      .map((favouredNodesOf) => placedOn(world, pods, favouredNodesOf, followsPreferences))
+      .find((placed) => placed && !satisfiesExpectation(claim, withStoredObjects(state, placed)))
+    if (!violatingPods) continue
+    const nodes = unique(violatingPods.map(({ spec }) => spec.nodeName!))
+    return { type: 'other-nodes', workloads, nodes, isByChance: followsPreferences, isDecisive: followsPreferences }
   }
   return undefined
 }
 
 const trialsOf = memoize((run: CheckRun) => tryOtherPlacements(run, false))
 
-/** `run` has no generated fault. A `wait` on where Pods run only describes the situation in which the test goes on. */
+/**
+ * Returns the placement that would have broken the expectation, if any. `run` has no generated fault. The condition of
+ * a `wait` is not examined, because it only describes the situation in which the test goes on.
+ */
 export const luckyPlacementOf = (run: CheckRun, expectation: Expectation): LuckyPlacement | undefined => {
   const inCondition = expectation.appliesFrom === START_POINTS.wait ? undefined : luckInCondition(run, expectation)
   return inCondition?.isDecisive

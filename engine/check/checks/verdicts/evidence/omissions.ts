@@ -1,6 +1,12 @@
 /**
- * Kubernetes often has a second place for the same thing, such as init containers beside containers. This file evaluates a rule again in a
- * copy of the cluster that has those things in the place that the rule reads. If it fails there, the verdict says what it has left out.
+ * Finds what a condition overlooks because Kubernetes has a second place for the same thing.
+ *
+ * For example, "no container is privileged" may read only `spec.containers`, and so hold despite a privileged init
+ * container. To notice that, the condition is evaluated again on a copy of each object in which the init containers are
+ * among the containers. Such a copy is called widened here. If the condition fails on it, the verdict says "it does not
+ * cover the init containers of Deployment web".
+ *
+ * `OMISSION_RULES` has one entry for each such second place.
  */
 
 import type { KubeObject } from '../../../../api/object.ts'
@@ -24,7 +30,7 @@ import { withStoredObjects } from '../../run/stored-objects.ts'
 interface OmissionRule {
   /** It applies to a condition whose text matches all of these. */
   readonly words: readonly Pick<RegExp, 'test'>[]
-  /** Objects of the cluster, each with what the condition would have to see in order to cover it. */
+  /** Returns objects of the cluster, each with a copy that has the overlooked thing where the condition reads. */
   readonly objectsIn: (
     state: Snapshot,
     violates: (objects: readonly KubeObject[]) => boolean,
@@ -190,19 +196,23 @@ export function omissionsOf(expectation: Expectation, state: Snapshot, statesLoa
 
 type Candidates = ReturnType<OmissionRule['objectsIn']>
 
-/** Each evaluation reads all objects, so many are tried at once. Two versions of one object cannot be stored together. */
+/**
+ * Finds the first candidate whose widened copy violates the condition. Each evaluation reads all objects, so many
+ * candidates are stored at once, and a batch that fails is halved. Two copies of one object cannot be stored together,
+ * so those wait for a later batch.
+ */
 function firstViolation(
   candidates: Candidates,
   violates: (objects: readonly KubeObject[]) => boolean,
 ): Candidates[number] | undefined {
   if (candidates.length === 0) return undefined
-  const together = distinctBy(candidates, ([{ metadata }]) => metadata.uid)
-  if (!violates(together.map(([, widened]) => widened)))
+  const batch = distinctBy(candidates, ([{ metadata }]) => metadata.uid)
+  if (!violates(batch.map(([, widened]) => widened)))
     return firstViolation(
-      candidates.filter((candidate) => !together.includes(candidate)),
+      candidates.filter((candidate) => !batch.includes(candidate)),
       violates,
     )
-  if (together.length === 1) return together[0]
-  const middle = Math.floor(together.length / 2)
-  return firstViolation(together.slice(0, middle), violates) ?? firstViolation(together.slice(middle), violates)
+  if (batch.length === 1) return batch[0]
+  const middle = Math.floor(batch.length / 2)
+  return firstViolation(batch.slice(0, middle), violates) ?? firstViolation(batch.slice(middle), violates)
 }

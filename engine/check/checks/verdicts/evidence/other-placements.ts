@@ -26,7 +26,10 @@ export const movablePodsOf = (expectation: Expectation, state: Snapshot, final: 
     (pod) => isVisible(state, pod) && isPlacedByScheduler(state.world, pod),
   )
 
-/** A volume that was provisioned for a Pod is where that Pod happened to be. */
+/**
+ * Drops the volumes that were provisioned for the Pod. They are wherever it happened to be, and so must not tie it to
+ * that node.
+ */
 function withoutProvisionedVolumes(world: World, pod: Pod): Pod {
   const volumes = (pod.spec.volumes ?? []).filter(({ persistentVolumeClaim }) => {
     const key = keyFor(pod.metadata.namespace, persistentVolumeClaim?.claimName ?? '')
@@ -36,7 +39,7 @@ function withoutProvisionedVolumes(world: World, pod: Pod): Pod {
   return { ...pod, spec: { ...pod.spec, volumes } }
 }
 
-/** The API server copies the zone of the node to the Pod. */
+/** Returns the Pod as it would be on that node. The API server copies the zone of the node to its labels. */
 function boundTo(world: World, pod: Pod, nodeName: string): Pod {
   const zone = zoneOfNode(world, nodeName)
   const labels = { ...pod.metadata.labels, ...(zone && { [ZONE_LABEL]: zone }) }

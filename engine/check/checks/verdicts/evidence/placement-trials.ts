@@ -85,9 +85,11 @@ function exposureOf(world: World, pods: readonly Pod[], nodes: readonly string[]
   return new Map([...groupBy(exposed, (pod) => workloadOfPod(world, pod))].map(([title, own]) => [title, own.length]))
 }
 
+/** Whether the loss that was tested takes at least as many Pods of each workload as the other one would. */
 const covers = (tested: Exposure, other: Exposure): boolean =>
   [...other].every(([workload, count]) => count <= (tested.get(workload) ?? 0))
 
+/** The exposure if the scheduler puts as many of the Pods on these nodes as their specs allow. */
 const greatestExposureOf = (world: World, pods: readonly Pod[], nodes: readonly string[]): Exposure =>
   exposureOf(world, placedOn(world, pods, () => nodes, false) ?? pods, nodes)
 

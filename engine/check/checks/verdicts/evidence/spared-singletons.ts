@@ -1,4 +1,9 @@
-/** Finds the workloads whose only Pod the node autoscaler may evict, but did not. Which nodes it removes is partly chance. */
+/**
+ * Finds the workloads whose only Pod the node autoscaler could have evicted, but happened not to.
+ *
+ * For example, "`web` always has a ready Pod" holds while the autoscaler removes node-3, because the only Pod of `web`
+ * is on node-2. Which of two underused nodes goes is partly chance, so that pass may be luck.
+ */
 
 import { keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
@@ -17,7 +22,10 @@ import { podsInvolvedIn } from '../../run/involved-pods.ts'
 import { workloadOfPod } from '../../run/pod-workload.ts'
 import { runOnce } from '../../run/run.ts'
 
-/** A Pod in kube-system keeps its node only for a time, which is longer than most runs. */
+/**
+ * Whether the autoscaler may remove the node of this Pod. A Pod in kube-system protects its node only for a time, which
+ * is longer than most runs, so the question is asked for after that time.
+ */
 function mayBeEvicted(world: World, pod: Pod): boolean {
   const { members, pools } = world.autoscaler!
   const member = getSorted(members, pod.spec.nodeName ?? '')
@@ -27,7 +35,7 @@ function mayBeEvicted(world: World, pod: Pod): boolean {
   return min < max && !blocksScaleDown({ ...world, now: world.now + SYSTEM_POD_TIMEOUT }, pod, [])
 }
 
-/** Returns their titles. `final` is the end of a run that began with `initial`. */
+/** Returns the titles of those workloads. `final` is the end of a run that began with `initial`. */
 export function sparedSingletonsOf(expectation: Expectation, initial: Snapshot, final: World): readonly string[] {
   if (!final.autoscaler || !appliesThroughout(expectation)) return []
   const original = new Set(podsInvolvedIn(expectation, initial, final).map(({ metadata }) => metadata.uid))
@@ -37,7 +45,10 @@ export function sparedSingletonsOf(expectation: Expectation, initial: Snapshot, 
   )
 }
 
-/** If the autoscaler has removed a node, it might have chosen that of such a Pod. Returns a workload whose eviction is a violation. */
+/**
+ * If the autoscaler has removed a node, repeats the run with the deletion of each spared Pod in turn. Returns the first
+ * workload for which that violates the expectation.
+ */
 export function luckySingletonOf(run: CheckRun, expectation: Expectation): string | undefined {
   const { check, initial, world } = run
   const remaining = workerNodes(world)

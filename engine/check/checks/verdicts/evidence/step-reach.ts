@@ -179,6 +179,10 @@ const containerRunsIn = (world: World): readonly string[] =>
 
 const POD_AND_NODE_TARGETS = ['Pod', 'node', 'Pod or node', 'worker node']
 
+/**
+ * Tells whether the step may have affected the subject: through one of its Pods, a write to another object, or one of
+ * its nodes.
+ */
 export function mayHaveReached(subject: Subject, performed: PerformedStep): boolean {
   const { run } = subject
   const { step, before } = performed

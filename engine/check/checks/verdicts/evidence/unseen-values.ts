@@ -5,6 +5,7 @@
  * comparison, which requires that no object has a value, is called a ban here.
  */
 import type { World } from '../../../../cluster/world.ts'
+import type { CelCondition } from '../../../../conditions/expression.ts'
 import { listRequiredEmpty } from '../../../../conditions/functions/empty-list.ts'
 import { allNodes, celSource, isCallOf, operandsOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
 import type { NameMismatch } from '../../../../conditions/problems/name-mismatch.ts'
@@ -43,6 +44,7 @@ interface Ban {
   readonly matches: (text: string, value: string) => boolean
 }
 
+/** Reads the field and the forbidden values from a comparison. Undefined if such a value may rightly never appear. */
 function banOf({ name, target, args }: Call): Ban | undefined {
   const sides = target ? [target, ...args] : args
   const values = sides
@@ -76,34 +78,46 @@ export interface UnseenValue {
   readonly isWholeCondition: boolean
 }
 
-export function unseenValueOf(run: CheckRun, expectation: Expectation): UnseenValue | undefined {
-  const { initial, performed, check } = run
-  const judgesInstallation = [START_POINTS.deployed, START_POINTS.installStart].some(
-    (at) => at === expectation.appliesFrom,
-  )
-  if (expectation.is !== 'eventually' || judgesInstallation || performed.length === 0 || expectsRefusal(check))
-    return undefined
-  const { condition } = expectation
-  if (!('root' in condition.source)) return undefined
-  const { root } = condition.source
-  const bansOf = (node: Node): readonly Ban[] => bansIn(node, true).flatMap((call) => banOf(call) ?? [])
-  const bans = bansOf(root)
-  if (bans.length === 0 || !satisfiesExpectation(expectation, initial)) return undefined
+/** Returns each text that the objects of the condition had at some point of the run, with its key. */
+function textsOfObjectsIn(run: CheckRun, condition: CelCondition, root: Node): ReturnType<typeof textsIn> {
+  const { initial, performed } = run
   const worlds: readonly World[] = [initial.world, ...performed.map(({ before }) => before), run.world]
   const objects = unique([
     ...worlds.flatMap((world) => objectsSeenBy(condition, { ...initial, world })),
     ...performed.flatMap(({ writes }) => writes.flatMap(({ after }) => after ?? [])),
   ])
   const readsStatus = allNodes(root).some((node) => node.kind === 'field' && node.name === 'status')
-  const texts = textsIn(readsStatus ? objects : objects.map(withoutStatus))
-  // A script may try to set the value, and handle the refusal itself.
-  const words = textsIn(performed.map(({ step }) => step)).flatMap(([, text]) => text.split(/[\s='",]+/))
-  const seen = [...texts.map(([, text]) => text), ...words]
+  return textsIn(readsStatus ? objects : objects.map(withoutStatus))
+}
+
+/** Returns the words in the steps. A script may try to set a value and handle the refusal itself, so that no object gets it. */
+const wordsOfSteps = ({ performed }: CheckRun): readonly string[] =>
+  textsIn(performed.map(({ step }) => step)).flatMap(([, text]) => text.split(/[\s='",]+/))
+
+const bansOf = (node: Node): readonly Ban[] => bansIn(node, true).flatMap((call) => banOf(call) ?? [])
+
+/** Returns the first forbidden value that appeared neither in an object nor in a step, with the values that the field did have. */
+export function unseenValueOf(run: CheckRun, expectation: Expectation): UnseenValue | undefined {
+  const { initial, performed, check } = run
+  const { appliesFrom } = expectation
+  const judgesInstallation = appliesFrom === START_POINTS.deployed || appliesFrom === START_POINTS.installStart
+  if (expectation.is !== 'eventually' || judgesInstallation) return undefined
+  if (performed.length === 0 || expectsRefusal(check)) return undefined
+  const { condition } = expectation
+  if (!('root' in condition.source)) return undefined
+  const { root } = condition.source
+  const bans = bansOf(root)
+  if (bans.length === 0 || !satisfiesExpectation(expectation, initial)) return undefined
+
+  const textsOfObjects = textsOfObjectsIn(run, condition, root)
+  const seenTexts = [...textsOfObjects.map(([, text]) => text), ...wordsOfSteps(run)]
   const isUnseen = ({ values, matches }: Ban): boolean =>
-    !values.some((value) => seen.some((text) => matches(text, value)))
+    !values.some((value) => seenTexts.some((text) => matches(text, value)))
   const unseen = bans.find(isUnseen)
   if (!unseen) return undefined
-  const usualValues = unique(texts.flatMap(([key, text]) => (key === unseen.fieldName ? text : []))).slice(0, 4)
+
+  const valuesOfField = textsOfObjects.flatMap(([key, text]) => (key === unseen.fieldName ? text : []))
+  const usualValues = unique(valuesOfField).slice(0, 4)
   const mismatch: NameMismatch = {
     type: 'value-never-seen',
     field: celSource(unseen.field),

@@ -1,8 +1,11 @@
 /**
- * Finds steps that did not take their full effect on what an expectation reads.
+ * Finds steps that did not take their full effect on what an expectation reads. It answers two questions.
  *
- * If the expectation was therefore not tested, the result is inconclusive. For example, a paused Deployment keeps all of its old Pods.
- * Otherwise the expectation holds with a remark. For example, a bad release stops halfway, and no request fails.
+ * `untestedStepsOf` asks whether the expectation was therefore not tested at all, which makes it inconclusive. For
+ * example, a step changes the image of a paused Deployment, which keeps all of its old Pods.
+ *
+ * `stepScopeOf` asks whether it was tested only in part, so that it holds with a remark. For example, a bad release
+ * stops halfway, and no request fails.
  */
 
 import type { KubeObject } from '../../../../api/object.ts'
@@ -26,7 +29,10 @@ import { changesMadeBy, changesTemplate } from './disturbed-objects.ts'
 import { idleStepOf, testsIsolation } from './idle-steps.ts'
 import { isMeantToReplacePods, measuresTraffic } from './step-intent.ts'
 
-/** An `eventually` that waits for the last fault of a Check without faults is met before any step. */
+/**
+ * Whether it is an `eventually` that applies after the last fault, in a Check without faults. It is then met before any
+ * step.
+ */
 export const awaitsMissingFault = (
   { check: { steps, faults } }: Pick<CheckRun, 'check'>,
   { is, appliesFrom }: Expectation,
@@ -47,6 +53,10 @@ function uncoveredWorkloadOf(run: CheckRun, expectation: Expectation): string | 
     .find((title) => !original.has(title))
 }
 
+/**
+ * Remarks on an `eventually` that was true from the start, if it is false at the end, or if its step has made no
+ * difference to it.
+ */
 function scopeOfEventually(run: CheckRun, expectation: Expectation): StepScope | undefined {
   if (expectation.is !== 'eventually' || !satisfiesExpectation(expectation, run.initial)) return undefined
   if (!satisfiesExpectation(expectation, snapshotOf(run))) return { type: 'false-at-end' }
@@ -57,7 +67,10 @@ function scopeOfEventually(run: CheckRun, expectation: Expectation): StepScope |
   return isUnchanged && expectation.for === 0 ? { type: 'true-before', step: expectation.appliesFrom } : undefined
 }
 
-/** Also true if a partition or the strategy OnDelete keeps them. */
+/**
+ * Whether some Pods still have an earlier template. That is also true if a partition or the strategy OnDelete keeps
+ * them.
+ */
 function hasOldPods(workload: KubeObject): boolean {
   const { updatedNumberScheduled = 0, currentNumberScheduled = 0 } = (workload as DaemonSet).status ?? {}
   const { updatedReplicas = 0, replicas = 0 } = (workload as Deployment).status ?? {}
@@ -74,24 +87,14 @@ function workloadsReadBy(run: CheckRun, expectation: Expectation): readonly Kube
   return allWorkloads(snapshotOf(run)).filter((workload) => titles.has(workloadOfObject(world, workload)))
 }
 
-/** Compares the workloads that the expectation is about at the start and at the end. A `duration` may be meant to end in a rollout. */
-function scopeOfPods(run: CheckRun, expectation: Expectation): StepScope | undefined {
+/** Whether the Check seems meant to disrupt the Pods of the expectation, and yet they are exactly as they were at the start. */
+function hasLeftPodsUntouched(run: CheckRun, expectation: Expectation): boolean {
   const { check, initial, world } = run
-  const workloads = workloadsReadBy(run, expectation)
-  if (workloads.length === 0 || check.duration !== undefined) return undefined
-  const unfinished = workloads.find(hasOldPods)
-  if (unfinished) return { type: 'unfinished-rollout', workload: shortTitle(unfinished) }
-  // A run may end with the repair of a fault, and before the recovery.
-  const unready =
-    !check.steps.some((step) => 'fault' in step && hasDuration(step.fault)) &&
-    workloads.find((workload) => objectReadiness(world, workload).status === 'not ready')
-  const claimsHealth =
-    'condition' in expectation && expectation.is !== 'steady' && satisfiesExpectation(expectation, initial)
-  if (unready && claimsHealth) return { type: 'unready-workload', workload: shortTitle(unready) }
   const expectsDisruption =
     /rolledOut|lostData/.test(expectation.text) || check.steps.some(isMeantToReplacePods) || testsIsolation(run)
+  // A generated fault, or another value of a `forEach`, may still hit them in another run.
   const isOnlyTest = !check.faults && !check.values
-  if (!expectsDisruption || !isOnlyTest) return undefined
+  if (!expectsDisruption || !isOnlyTest) return false
   // Requests also depend on the workloads that their servers call.
   const sendsRequests =
     measuresTraffic(expectation) || conditionsOf(expectation).some(({ view }) => view === 'requests')
@@ -100,10 +103,36 @@ function scopeOfPods(run: CheckRun, expectation: Expectation): StepScope | undef
     ...podsOfWorkloadsIn(expectation, state, world),
     ...activePodsOf(state.world).filter((pod) => called.has(workloadOfPod(state.world, pod))),
   ]
-  return isSameList(podsIn(initial), podsIn(snapshotOf(run))) ? { type: 'untouched-pods' } : undefined
+  return isSameList(podsIn(initial), podsIn(snapshotOf(run)))
 }
 
-/** The end of a run says nothing about a `wait` that other steps follow. */
+/**
+ * Remarks on how the workloads of the expectation have ended: in the middle of a rollout, not ready, or untouched. A
+ * Check with a `duration` gets no such remark, because it may be meant to end during a rollout.
+ */
+function scopeOfPods(run: CheckRun, expectation: Expectation): StepScope | undefined {
+  const { check, initial, world } = run
+  const workloads = workloadsReadBy(run, expectation)
+  if (workloads.length === 0 || check.duration !== undefined) return undefined
+
+  const unfinished = workloads.find(hasOldPods)
+  if (unfinished) return { type: 'unfinished-rollout', workload: shortTitle(unfinished) }
+
+  // A run may end with the repair of a fault, and before the recovery.
+  const mayStillRecover = check.steps.some((step) => 'fault' in step && hasDuration(step.fault))
+  const unready =
+    !mayStillRecover && workloads.find((workload) => objectReadiness(world, workload).status === 'not ready')
+  const heldAtStart =
+    'condition' in expectation && expectation.is !== 'steady' && satisfiesExpectation(expectation, initial)
+  if (unready && heldAtStart) return { type: 'unready-workload', workload: shortTitle(unready) }
+
+  return hasLeftPodsUntouched(run, expectation) ? { type: 'untouched-pods' } : undefined
+}
+
+/**
+ * Whether the end of the run matters to the expectation. It does not for a `wait` that other steps follow, or if all
+ * steps only wait.
+ */
 function isJudgedAtEnd({ check: { steps } }: CheckRun, expectation: Expectation): boolean {
   const last = steps.at(-1)
   const isFollowed =
@@ -113,7 +142,7 @@ function isJudgedAtEnd({ check: { steps } }: CheckRun, expectation: Expectation)
 
 const afterReaction = (run: CheckRun): CheckRun => ({ ...run, world: run.worldAfterReaction ?? run.world })
 
-/** `run` has no generated fault. */
+/** Returns the remark for an expectation that the steps have tested only in part. `run` has no generated fault. */
 export function stepScopeOf(run: CheckRun, expectation: Expectation): StepScope | undefined {
   if (!isJudgedAtEnd(run, expectation)) return undefined
   const reacted = afterReaction(run)
@@ -122,7 +151,10 @@ export function stepScopeOf(run: CheckRun, expectation: Expectation): StepScope 
   return scopeOfPods(reacted, expectation) ?? scopeOfEventually(run, expectation)
 }
 
-/** What decides whether a Pod is admitted and finds a node. A step that changes it may well test a release that cannot start. */
+/**
+ * The fields that decide whether a Pod is admitted and finds a node. A step that changes them may well test a release
+ * that cannot start.
+ */
 function demandsOf(workload: KubeObject | undefined): unknown {
   const {
     containers = [],
@@ -132,7 +164,7 @@ function demandsOf(workload: KubeObject | undefined): unknown {
   return [rest, containers.map(({ resources, securityContext }) => [resources, securityContext])]
 }
 
-/** Such a Check knows that its rollout is held back. */
+/** Matches the expectations of a Check whose author knows that its rollout is held back. */
 const EXPECTS_STUCK_ROLLOUT =
   /!\s*rolledOut|never rolledOut|updated(?:Replicas|Number)|Progress|Pending|Unschedulable|FailedCreate|paused/
 
@@ -184,7 +216,7 @@ function overlookedWorkloadOf(run: CheckRun, expectation: Expectation): Untested
   return isPlaced && !isWatched ? { type: 'uncovered-workload', workload } : undefined
 }
 
-/** `run` has no generated fault. */
+/** Says why the steps have not tested the expectation at all. Undefined if they have. `run` has no generated fault. */
 export function untestedStepsOf(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
   const idle = idleStepOf(run, expectation)
   if (idle || !isJudgedAtEnd(run, expectation)) return idle
