@@ -135,9 +135,8 @@ test.each(EXAMPLES.map((example) => [example.name, example] as const))('%s', asy
     { onlyWhy: typesOnlyIn(why.causes, ofCheck), onlyCheck: typesOnlyIn(ofCheck, why.causes) },
     `why names [${why.causes}], and check [${ofCheck}]`,
   ).toEqual({ onlyWhy, onlyCheck })
-  if (why.causes.length + why.mistakes.length + ofCheck.length === 0) return
 
-  const afterFix = whyAbout(fixed, args[0])
+  const afterFix = why.causes.length + why.mistakes.length > 0 ? whyAbout(fixed, args[0]) : why
   const mistakes = why.mistakes.filter((one) => !afterFix.mistakes.some((other) => isDeepStrictEqual(one, other)))
   const ofRule = findings.filter(({ ruleName }) => ruleName === name)
   expect(mistakes.filter((mistake) => !ofRule.some((finding) => pointsAt(finding, mistake, example)))).toEqual([])

@@ -94,7 +94,8 @@ export function askWhy(files: Files, path: string): { causes: readonly string[];
   const { err } = installed.run(installCommand(files, path))
   // After a command that failed, `why` would explain that command, and not the cluster.
   installed.run('true')
-  installed.advance('70s')
+  // Only a Pod needs time to fail.
+  installed.advance(Object.values(files).some((text) => text.includes('containers:')) ? '70s' : '10s')
   const world = installed.world()
   return { causes: causesOfWhy(world), mistakes: mistakesOf(world, files, err) }
 }
