@@ -31,8 +31,8 @@ const RENDER_FLAGS: Subcommand['flags'] = {
   },
 }
 
-function printProblems({ findings, standIns }: Rendering): void {
-  const notes = standIns.map(({ place, subject, message }) => `${placeText(place)}: note: ${subject} ${message}`)
+function printProblems({ findings, dummyValues }: Rendering): void {
+  const notes = dummyValues.map(({ place, subject, message }) => `${placeText(place)}: note: ${subject} ${message}`)
   for (const text of unique([...findings.map(findingText), ...notes])) console.error(errorText(text))
 }
 

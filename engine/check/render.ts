@@ -32,7 +32,7 @@ export interface Rendering {
   /** The errors and gaps that may have left objects out. */
   readonly findings: readonly Finding[]
   /** Where the objects have a made-up value in place of an encrypted or unknown one. */
-  readonly standIns: readonly Assumption[]
+  readonly dummyValues: readonly Assumption[]
 }
 
 const MAX_LISTED_NAMES = 20
@@ -54,7 +54,7 @@ function selectApplication(files: FileTree, applications: readonly Application[]
   return files.reject(`there is no application "${wanted}". ${hint}`)
 }
 
-const isStandIn = ({ type, standInFields }: Assumption): boolean =>
+const isDummyValue = ({ type, standInFields }: Assumption): boolean =>
   type === 'sops-encrypted' || type === 'ignored-file' || standInFields !== undefined
 
 /**
@@ -97,6 +97,6 @@ export function renderSources(
     objects: manifestsToApply(application).map(({ object }) => (showsSecrets ? object : maskObject(object, secrets))),
   }))
   const findings = [...revision.findings, ...selected.flatMap((application) => application.findings)]
-  const standIns = selected.flatMap(({ assumptions }) => assumptions.filter(isStandIn))
-  return { applications, ...maskResult({ findings: findings.filter(leavesInputUnread), standIns }, secrets) }
+  const dummyValues = selected.flatMap(({ assumptions }) => assumptions.filter(isDummyValue))
+  return { applications, ...maskResult({ findings: findings.filter(leavesInputUnread), dummyValues }, secrets) }
 }

@@ -3,10 +3,10 @@
 import type { ApplicationOptions, ResultWithInstallation } from '../deploy/cluster/installation.ts'
 import { downgradeBlankValueError } from '../load/helm/chart-defaults.ts'
 import { applicationAt, isImplausibleMove } from '../load/install-target/other-target.ts'
-import { judgesEncryptedValue } from '../load/prepare/stand-in-guesses.ts'
+import { judgesEncryptedValue } from '../load/prepare/dummy-value-guesses.ts'
 import { type Application, leavesInputUnread } from '../model/applications/application.ts'
 import { type Finding, isBlockingError, placeText } from '../model/findings/finding.ts'
-import { standInFieldsOf } from '../model/objects/assumption.ts'
+import { dummyValueFieldsOf } from '../model/objects/assumption.ts'
 import { titleOf } from '../model/objects/identity.ts'
 import type { ApplicationResult } from '../model/results/report.ts'
 import { chartFindings } from '../rules/charts/chart-findings.ts'
@@ -39,7 +39,7 @@ function checkAsGuessed(application: Application, options: ApplicationOptions): 
   const hasUnreadInput = application.findings.some(leavesInputUnread)
   const isIncomplete = hasUnreadInput || application.needsUnbuiltObjects === true
   const unexplainedNames = hasUnreadInput ? undefined : application.unexplainedNames
-  const standInFields = standInFieldsOf(application.assumptions)
+  const standInFields = dummyValueFieldsOf(application.assumptions)
   const overLimit = options.isStatic ? undefined : tooManyPodsFinding(manifests)
   const isStatic = options.isStatic === true || overLimit !== undefined
   const outcome =

@@ -1,10 +1,10 @@
 /**
- * Finds the environments that may be other parts of one cluster, as when each folder of a team is a Flux entry point. Two stages of one
+ * Finds the environments that may be other parts of one cluster, as when each folder of a team is a Flux entry point. Two tiers of one
  * system, or two clusters, deploy some of the same objects. The parts of one cluster deploy none twice.
  * Lints accept a reference to an object of such an environment.
  */
 
-import { stageIn } from '../../links/names/stage.ts'
+import { tierIn } from '../../links/names/tier.ts'
 import { lazy, lazyTable } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { type ClusterQueries, queriesOf } from '../load/references/cluster-queries.ts'
@@ -37,7 +37,7 @@ export function complementFinder(applications: readonly Application[]): (environ
       ({ name, titles }) =>
         own &&
         name !== environment &&
-        stageIn(name) === stageIn(environment) &&
+        tierIn(name) === tierIn(environment) &&
         ![...titles].some((title) => own.titles.has(title)),
     )
     return queriesOf(indexManifests(complements.flatMap(({ manifests }) => manifests)))

@@ -14,15 +14,15 @@ const variable = ([name, key], index) => ({ name: `V${index}`, valueFrom: { secr
 const reading = (name, ...sources) => deployment({ name, main: { env: sources.map(variable) } })
 const PRODUCTION = named('shop-env-prod', secret({ URL: 'a', USER: 'b' }))
 
-test('a Secret of another stage is a warning that names the counterpart', async () => {
+test('a Secret of another tier is a warning that names the counterpart', async () => {
   const found = await missingIn([PRODUCTION, reading('web', ['shop-env-prod', 'USER'], ['shop-env-uat', 'URL'])])
   expect(found).toMatchObject([{ severity: 'warning', fix: expect.stringContaining('Did you mean "shop-env-prod"?') }])
 })
 
 test.each([
-  ['a workload of that stage', reading('web-uat', ['shop-env-uat', 'URL'])],
+  ['a workload of that tier', reading('web-uat', ['shop-env-uat', 'URL'])],
   ['a workload that reads both', reading('copy', ['shop-env-prod', 'URL'], ['shop-env-uat', 'URL'])],
-  ['a word that is no stage', reading('web', ['shop-env-mail', 'URL'])],
+  ['a word that is no tier', reading('web', ['shop-env-mail', 'URL'])],
 ])('the Secret is assumed for %s', async (_title, workload) => {
   expect(await missingIn([PRODUCTION, workload])).toEqual([])
 })

@@ -1,6 +1,6 @@
 /** Groups the applications of the input by the cluster that they share, and puts the most important group first. */
 
-import { isExamplePath, stageOf } from '../../links/names/stage.ts'
+import { isExamplePath, tierOf } from '../../links/names/tier.ts'
 import { jsonTextAt } from '../../std/json-value.ts'
 import { distinctBy, unique } from '../../std/lists.ts'
 import { similarName } from '../../std/similar-name.ts'
@@ -29,18 +29,18 @@ export const hasWorkload = (application: Application): boolean =>
 /**
  * Lower is better, and the first number that differs decides. The application with the most workloads comes first,
  * which matters if `--time` ends the run early. Whatever their size, these come last: one that seems not to be
- * deployed, an example, one that loads with errors, and one for a stage before production.
+ * deployed, an example, one that loads with errors, and one for a tier before production.
  */
 function rankOf(application: Application): readonly number[] {
   const { name, path, environment, evidence, findings, manifests } = application
-  const stage = stageOf({ name, path, environment })
+  const tier = tierOf({ name, path, environment })
   return [
     Number(evidence !== undefined && !isDeployed(evidence)),
     Number(isExamplePath(path)),
     Number(findings.some(({ severity }) => severity === 'error')),
-    Number(stage === 'before production'),
+    Number(tier === 'before production'),
     -workloadsIn(application).length,
-    Number(stage !== 'production'),
+    Number(tier !== 'production'),
     -manifests.length,
   ]
 }

@@ -12,10 +12,10 @@ import { originalOf } from '../model/objects/applied-manifest.ts'
 import { builtInKindOf, nameOf, titleOf } from '../model/objects/identity.ts'
 import type { Manifest } from '../model/objects/manifest.ts'
 import { annotationFindings, isIgnored } from './ignore-annotations.ts'
+import { isDummyValue } from './lints/input/dummy-values.ts'
 import { indexLintInput } from './lints/input/indexed-input.ts'
 import type { LintContext, LintProblem, LintResult } from './lints/input/lint.ts'
 import { applicationManifestsOf, type LintInput } from './lints/input/lint-input.ts'
-import { isStandIn } from './lints/input/stand-ins.ts'
 import { type LintSubject, subjectsOf } from './lints/input/subjects.ts'
 import { isEnabled, LINTS, type NamedLint } from './lints/lints.ts'
 
@@ -32,9 +32,9 @@ const fieldOf = (lint: NamedLint['lint'], subject: LintSubject, { path }: LintPr
   ...(path ?? lint.field.split('.')),
 ]
 
-function judgesStandIn(named: NamedLint, subject: LintSubject, problem: LintProblem, context: LintContext): boolean {
-  if (named.lint.holdsWithStandIn || problem.place) return false
-  return isStandIn(context.lintInput, context.manifest, fieldOf(named.lint, subject, problem))
+function judgesDummyValue(named: NamedLint, subject: LintSubject, problem: LintProblem, context: LintContext): boolean {
+  if (named.lint.holdsWithDummyValue || problem.place) return false
+  return isDummyValue(context.lintInput, context.manifest, fieldOf(named.lint, subject, problem))
 }
 
 function lintFinding(
@@ -81,7 +81,7 @@ export function runLints(input: LintInput, lints: readonly NamedLint[]): readonl
       const check = named.lint.check as (subject: unknown, context: LintContext) => LintResult
       const problems = lintProblemsIn(check(subject.value, context))
       return problems
-        .filter((problem) => !judgesStandIn(named, subject, problem, context))
+        .filter((problem) => !judgesDummyValue(named, subject, problem, context))
         .map((problem) => lintFinding(named, context.manifest, subject, problem))
     } catch (error) {
       if (!crashes.has(named.name)) crashes.set(named.name, lintFailedFinding(named, context.manifest, error))

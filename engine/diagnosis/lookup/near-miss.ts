@@ -6,7 +6,7 @@ import { kindsIn } from '../../apiserver/resources.ts'
 import { lenientStore, listObjects, type Store } from '../../etcd/store.ts'
 import { isByName } from '../../links/edge.ts'
 import { isConfusable, nearMissOfName, unusedCounterpart } from '../../links/names/intended-object.ts'
-import { differingStage } from '../../links/names/near-misses.ts'
+import { differingTier } from '../../links/names/near-misses.ts'
 import { dataKeysOf } from '../../links/resolve.ts'
 import { edgesFrom } from '../../links/table.ts'
 import { getOrCompute, memoize } from '../../std/cache.ts'
@@ -81,8 +81,8 @@ function search(
   if (nearMiss) return nearMiss
   const namesake = everywhere.find(({ name }) => name === missing.name)
   if (namesake) return { type: 'other-namespace', namespace: namesake.namespace }
-  const ofStage = names.find((name) => differingStage(missing.name, name))
-  if (ofStage) return { type: 'other-stage', name: ofStage, stage: differingStage(missing.name, ofStage)! }
+  const ofTier = names.find((name) => differingTier(missing.name, name))
+  if (ofTier) return { type: 'other-tier', name: ofTier, tier: differingTier(missing.name, ofTier)! }
   const releaseName = beside.find(({ release }) => release)?.release
   const referenced = (): ReadonlySet<string> =>
     getOrCompute(searches.referenced, missing.namespace, (namespace) => referencedIn(store, namespace))

@@ -27,7 +27,7 @@ import { brokenLinks, LINKING_RESOURCES, unmountedVolumes } from './broken-links
 import { containerMistakes } from './container-mistakes.ts'
 import { unreadHelmValues } from './helm-values.ts'
 import { ingressMistakes, serviceMistakes } from './route-mistakes.ts'
-import { isOrdinary, OBSERVED_RESOURCES, stateObservations } from './states.ts'
+import { isOrdinary, RESOURCES_WITH_STATES, stateObservations } from './states.ts'
 import { unappliedManifests } from './unapplied.ts'
 
 /** Limits the time of an answer in a large cluster. */
@@ -117,7 +117,7 @@ export const observationsOf = (world: World, objects: readonly ObjectReference[]
 
 const objectsIn = (world: World, namespace: string): readonly ObjectReference[] =>
   [
-    ...OBSERVED_RESOURCES,
+    ...RESOURCES_WITH_STATES,
     ...LINKING_RESOURCES,
     'networkpolicies.networking.k8s.io',
     'gateways.gateway.networking.k8s.io',

@@ -125,7 +125,7 @@ const OBSERVERS = new Map<string, readonly Observer[]>([
   ['services', [serviceAddress]],
 ])
 
-export const OBSERVED_RESOURCES: readonly string[] = [...OBSERVERS.keys()]
+export const RESOURCES_WITH_STATES: readonly string[] = [...OBSERVERS.keys()]
 
 /** So ordinary that they are mentioned only to a user who is looking at the object. */
 export const isOrdinary = ({ cause }: Link): boolean =>

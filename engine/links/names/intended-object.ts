@@ -5,8 +5,8 @@ import { isSimilarName, isVariantOfName, withoutHashSuffix } from './near-misses
 export type NearMiss =
   | { readonly type: 'similar-name'; readonly name: string }
   | { readonly type: 'hashed-name' | 'unused'; readonly name: string }
-  /** The reference has the word `stage`, such as `uat`, where that name has another stage. */
-  | { readonly type: 'other-stage'; readonly name: string; readonly stage: string }
+  /** The reference has the word `tier`, such as `uat`, where that name has another tier. */
+  | { readonly type: 'other-tier'; readonly name: string; readonly tier: string }
   | {
       readonly type: 'hashed-in-other-namespace'
       readonly name: string

@@ -3,7 +3,7 @@
 import type { Labels } from '../../api/selector.ts'
 import { isMisspelling } from '../../std/similar-name.ts'
 import { isSlip } from './slips.ts'
-import { isStageName } from './stage.ts'
+import { isTierName } from './tier.ts'
 
 /** The suffix that kustomize adds to the name of a generated object: `-5f7g9h2k4m`. */
 const KUSTOMIZE_HASH_SUFFIX = /-[2456789bcdfghkmt]{10}$/
@@ -38,13 +38,13 @@ export function isSimilarName(one: string, other: string): boolean {
   return isMisspelling(one, other) && (differing.join('').length > 4 || isSlip(one, other, { isUsed: false }))
 }
 
-/** The stage that `name` has in place of another one in `other`, if they differ in nothing else: `uat` for `db-uat` and `db-prod`. */
-export function differingStage(name: string, other: string): string | undefined {
+/** The tier that `name` has in place of another one in `other`, if they differ in nothing else: `uat` for `db-uat` and `db-prod`. */
+export function differingTier(name: string, other: string): string | undefined {
   const words = name.split(/[-.]/)
   const otherWords = other.split(/[-.]/)
   const [index, ...more] = [...words.keys()].filter((at) => words[at] !== otherWords[at])
   if (index === undefined || more.length > 0 || words.length !== otherWords.length) return undefined
-  return isStageName(words[index]!) && isStageName(otherWords[index]!) ? words[index] : undefined
+  return isTierName(words[index]!) && isTierName(otherWords[index]!) ? words[index] : undefined
 }
 
 /** Whether the labels match, apart from misspellings. */

@@ -1,6 +1,6 @@
 /** Recognises a typo: a name that differs from another by one keystroke, and is unlikely to be the name of a second object. */
 
-import { isStageName } from './stage.ts'
+import { isTierName } from './tier.ts'
 
 const KEYBOARD = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm']
 
@@ -42,13 +42,13 @@ function keystrokeBetween(one: string, other: string): Keystroke | undefined {
   return short.slice(at) === rest[0] + letter + rest.slice(1) ? { ...inWord, type: 'swapped' } : undefined
 }
 
-/** Names that differ in a number or a stage belong to different objects. */
-function differInNumberOrStage(one: string, other: string): boolean {
+/** Names that differ in a number or a tier belong to different objects. */
+function differInNumberOrTier(one: string, other: string): boolean {
   const otherWords = other.split('-')
-  const differsInStage = one
+  const differsInTier = one
     .split('-')
-    .some((word, index) => word !== otherWords[index] && isStageName(word) && isStageName(otherWords[index] ?? ''))
-  return differsInStage || one.replace(/\D/g, '') !== other.replace(/\D/g, '')
+    .some((word, index) => word !== otherWords[index] && isTierName(word) && isTierName(otherWords[index] ?? ''))
+  return differsInTier || one.replace(/\D/g, '') !== other.replace(/\D/g, '')
 }
 
 /** In a shorter word, one other letter often makes another word: `sns` and `sqs`, `tls` and `mtls`. */
@@ -62,7 +62,7 @@ const LONG_WORD = 5
  */
 export function isSlip(written: string, meant: string, { isUsed }: { readonly isUsed: boolean }): boolean {
   const keystroke = keystrokeBetween(written, meant)
-  if (!keystroke || differInNumberOrStage(written, meant)) return false
+  if (!keystroke || differInNumberOrTier(written, meant)) return false
   const { type, before, after } = keystroke
   const length = before + 1 + after
   const isInside = before > 0 && after > 0

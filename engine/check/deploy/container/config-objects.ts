@@ -5,7 +5,7 @@ import { ACCOUNT_TOKEN_SECRET_TYPE } from '../../../api/well-known-names.ts'
 import { sourceOfEnvFrom } from '../../../links/config-sources.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { memoize } from '../../../std/cache.ts'
-import { DECRYPTED_STAND_IN, isCiphertext } from '../../load/files/sops.ts'
+import { DECRYPTED_DUMMY_VALUE, isCiphertext } from '../../load/files/sops.ts'
 import type { ClusterQueries } from '../../load/references/cluster-queries.ts'
 import type { ObjectQueries } from '../../model/objects/object-queries.ts'
 import { hasUnknownData } from '../../model/objects/unknown-data.ts'
@@ -42,7 +42,7 @@ const writtenObjectOf = memoize(({ manifest, object, name }: DecodedManifest<Con
   const values = (['data', 'stringData'] as const).flatMap((field) =>
     Object.entries(object[field] ?? {}).map(([key, stored]): readonly [string, ReceivedText] => {
       const decoded = kind === 'Secret' && field === 'data' ? textOfBase64(stored ?? '') : (stored ?? '')
-      const text = decoded === DECRYPTED_STAND_IN || isCiphertext(decoded) ? UNKNOWN_TEXT : decoded
+      const text = decoded === DECRYPTED_DUMMY_VALUE || isCiphertext(decoded) ? UNKNOWN_TEXT : decoded
       const textWithoutSecrets = kind === 'Secret' ? '' : text
       return [key, { text, textWithoutSecrets, manifest, path: [field, key], source: { kind, name, key } }]
     }),

@@ -7,7 +7,7 @@ import type { ContainerWithPath } from '../../../api/pod-template.ts'
 import type { EnvVar } from '../../../api/types.generated.ts'
 import { sourceOfVariable } from '../../../links/config-sources.ts'
 import { expandReferences } from '../../../node/kubelet/envvars/expansion.ts'
-import { DECRYPTED_STAND_IN } from '../../load/files/sops.ts'
+import { DECRYPTED_DUMMY_VALUE } from '../../load/files/sops.ts'
 import type { FieldPath } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import type { Workload } from '../../model/objects/workload.ts'
@@ -50,7 +50,7 @@ function referencedValue(variable: EnvVar, lookUp: ConfigLookup): ReceivedText |
 
 /** Undefined unless the Pod spec alone gives the value. */
 function valueInPodSpec({ value, valueFrom }: EnvVar, namespace: string): string | undefined {
-  if (!valueFrom) return value === DECRYPTED_STAND_IN ? undefined : (value ?? '')
+  if (!valueFrom) return value === DECRYPTED_DUMMY_VALUE ? undefined : (value ?? '')
   return valueFrom.fieldRef?.fieldPath === 'metadata.namespace' ? namespace : undefined
 }
 

@@ -1,7 +1,7 @@
 /** For a reference to an object that the input lacks, finds the object of the input that it may have meant. */
 
 import { nearMissOfName, unusedCounterpart } from '../../../links/names/intended-object.ts'
-import { differingStage, isSimilarName, isVariantOfName } from '../../../links/names/near-misses.ts'
+import { differingTier, isSimilarName, isVariantOfName } from '../../../links/names/near-misses.ts'
 import { isSlip } from '../../../links/names/slips.ts'
 import { dataKeysOf } from '../../../links/resolve.ts'
 import { lazy } from '../../../std/cache.ts'
@@ -171,26 +171,26 @@ export function nameInOtherReferences(
 }
 
 /**
- * The application's own counterpart of an object that is named after another stage, as after a copy from another overlay. A workload of
- * that stage, or one that reads the same from both objects, means what it says.
+ * The application's own counterpart of an object that is named after another tier, as after a copy from another overlay. A workload of
+ * that tier, or one that reads the same from both objects, means what it says.
  */
-export function counterpartInOwnStage(
+export function counterpartInOwnTier(
   { input }: ClusterSetup,
   references: readonly Reference[],
 ): IntendedObject | undefined {
   const { kind, namespace, name } = references[0]!
-  // A cluster has the classes and Namespaces of several stages.
+  // A cluster has the classes and Namespaces of several tiers.
   if (namespace === '') return undefined
-  const [own, ...more] = input.allInNamespace(kind, namespace).filter((one) => differingStage(name, one.name))
+  const [own, ...more] = input.allInNamespace(kind, namespace).filter((one) => differingTier(name, one.name))
   if (!own || more.length > 0) return undefined
-  const stage = differingStage(name, own.name)!
+  const tier = differingTier(name, own.name)!
   const toOwn = referencesWithCustomWorkloads(input).filter((one) => targetTitle(one) === targetTitle(own))
   const keysOf = ({ keys = [] }: Reference): string => keys.map(({ key }) => key).join()
   const isDeliberate = (reference: Reference): boolean =>
     titleOf(reference.from)
       .split(/[-./ ]/)
-      .includes(stage) || toOwn.some((other) => other.from === reference.from && keysOf(other) === keysOf(reference))
-  return references.some(isDeliberate) ? undefined : { type: 'other-stage', name: own.name, stage }
+      .includes(tier) || toOwn.some((other) => other.from === reference.from && keysOf(other) === keysOf(reference))
+  return references.some(isDeliberate) ? undefined : { type: 'other-tier', name: own.name, tier }
 }
 
 /** A name that is only similar, as `leader-config` is to `reader-config`, is worth a question and proves nothing. */

@@ -36,7 +36,7 @@ import {
 } from './absence.ts'
 import {
   ALWAYS_PRESENT,
-  counterpartInOwnStage,
+  counterpartInOwnTier,
   intendedObject,
   isNearMiss,
   nameInOtherReferences,
@@ -325,7 +325,7 @@ export function planMissingObjects(
         setup,
         references,
         options,
-        () => counterpartInOwnStage(setup, references) ?? nameInOtherReferences(references, byTarget, options),
+        () => counterpartInOwnTier(setup, references) ?? nameInOtherReferences(references, byTarget, options),
       )
   }
 }

@@ -12,7 +12,7 @@ import type { KnownPresence } from '../../model/applications/cluster-listing.ts'
 import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
 import type { DeliveryTool } from '../../model/applications/delivery.ts'
 import type { Environment } from '../../model/applications/environment.ts'
-import type { StandInField } from '../../model/objects/assumption.ts'
+import type { DummyValueField } from '../../model/objects/assumption.ts'
 import { titleOf } from '../../model/objects/identity.ts'
 import { indexManifests } from '../../model/objects/inventory.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
@@ -39,7 +39,7 @@ export interface PlanOptions extends MissingObjectOptions, Pick<KnownPresence, '
   /** The namespace that the command which installs the manifests names. */
   readonly installNamespace?: string | undefined
   /** The fields of the manifests whose values are made up. */
-  readonly standInFields?: readonly StandInField[] | undefined
+  readonly standInFields?: readonly DummyValueField[] | undefined
   /** The manifests are what a chart renders. */
   readonly isRelease?: boolean | undefined
   /** A program such as `envsubst` edits the manifests before they are applied. */

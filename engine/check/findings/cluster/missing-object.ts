@@ -84,8 +84,8 @@ function missingObjectFix({ kind, target, intended, isArgoDestination }: NotInIn
       return `Did you mean "${intended.name}"?`
     case 'named-by-others':
       return `Did you mean "${intended.name}"? ${intended.count === 1 ? 'Another reference names' : `${intended.count} other references name`} that ${kind}.`
-    case 'other-stage':
-      return `Did you mean "${intended.name}"? The application defines that ${kind}, and none for "${intended.stage}".`
+    case 'other-tier':
+      return `Did you mean "${intended.name}"? The application defines that ${kind}, and none for "${intended.tier}".`
     case 'unused':
       return `Did you mean "${intended.name}"? No workload of the application uses that ${kind}.`
     case 'hashed-name':

@@ -8,7 +8,7 @@ const OVERLAY = { type: 'kustomize', path: 'overlays/staging' }
 const COPY = 'copy of Deployment prod/web'
 
 test.each([
-  ['no name tells a stage', undefined, { other: IN_PRODUCTION }],
+  ['no name tells a tier', undefined, { other: IN_PRODUCTION }],
   ['its namespace', 'namespace "staging"', { own: STAGING }],
   ['its environment', 'environment "clusters/qa"', { application: { environment: 'clusters/qa' } }],
   ['its overlay', 'overlay "overlays/staging"', { application: OVERLAY }],

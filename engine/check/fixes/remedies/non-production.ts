@@ -1,7 +1,7 @@
-/** Recognises the workloads of an earlier stage, such as staging, where a single replica is taken as deliberate. */
+/** Recognises the workloads of an earlier tier, such as staging, where a single replica is taken as deliberate. */
 
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
-import { type Stage, stageIn, stageOf } from '../../../links/names/stage.ts'
+import { type Tier, tierIn, tierOf } from '../../../links/names/tier.ts'
 import { lazy } from '../../../std/cache.ts'
 import type { Application } from '../../model/applications/application.ts'
 import { parentOf } from '../../model/files/paths.ts'
@@ -15,25 +15,25 @@ function foldersOf(path: string, checkedPaths: readonly string[]): readonly stri
   return path.split('/').slice(Math.max(0, ...above.map((parent) => parent.split('/').length)))
 }
 
-interface StageGuess {
-  readonly stage: Stage
-  /** The namespace or overlay that names the stage. Absent if only another name does, which may be a coincidence. */
+interface TierGuess {
+  readonly tier: Tier
+  /** The namespace or overlay that names the tier. Absent if only another name does, which may be a coincidence. */
   readonly namedBy?: string | undefined
 }
 
-function guessStage(application: Application, workload: Workload, checkedPaths: readonly string[]): StageGuess {
+function guessTier(application: Application, workload: Workload, checkedPaths: readonly string[]): TierGuess {
   const environment = foldersOf(application.environment ?? '', checkedPaths).join('/')
   const folders = foldersOf(application.path, checkedPaths).filter((folder) => folder !== workload.name)
   const path = folders.join('/')
-  const ofPath = stageOf({ name: '', path })
-  const guesses: readonly StageGuess[] = [
-    { stage: stageIn(workload.namespace), namedBy: `namespace "${workload.namespace}"` },
-    { stage: stageOf({ environment, name: '', path: '' }), namedBy: `environment "${environment}"` },
-    { stage: ofPath, namedBy: application.type === 'kustomize' ? `overlay "${path}"` : undefined },
-    { stage: stageOf({ name: foldersOf(application.name, checkedPaths).join('/'), path: '' }) },
-    { stage: stageIn(workload.name) },
+  const ofPath = tierOf({ name: '', path })
+  const guesses: readonly TierGuess[] = [
+    { tier: tierIn(workload.namespace), namedBy: `namespace "${workload.namespace}"` },
+    { tier: tierOf({ environment, name: '', path: '' }), namedBy: `environment "${environment}"` },
+    { tier: ofPath, namedBy: application.type === 'kustomize' ? `overlay "${path}"` : undefined },
+    { tier: tierOf({ name: foldersOf(application.name, checkedPaths).join('/'), path: '' }) },
+    { tier: tierIn(workload.name) },
   ]
-  return guesses.find(({ stage }) => stage !== 'unknown') ?? { stage: 'unknown' }
+  return guesses.find(({ tier }) => tier !== 'unknown') ?? { tier: 'unknown' }
 }
 
 const repositoryOf = ({ spec }: Workload): string => withoutTagAndDigest(spec.containers?.[0]?.image ?? '')
@@ -46,13 +46,13 @@ export function nonProductionFinder(
   const inProduction = lazy(() =>
     applications.flatMap((application) =>
       indexManifests(application.manifests).workloads.filter(
-        (one) => guessStage(application, one, checkedPaths).stage === 'production',
+        (one) => guessTier(application, one, checkedPaths).tier === 'production',
       ),
     ),
   )
   return (application, workload) => {
-    const { stage, namedBy } = guessStage(application, workload, checkedPaths)
-    if (stage !== 'before production') return undefined
+    const { tier, namedBy } = guessTier(application, workload, checkedPaths)
+    if (tier !== 'before production') return undefined
     if (namedBy) return `the name of its ${namedBy} suggests that it is not in production`
     const copy = inProduction().find((one) => repositoryOf(one) === repositoryOf(workload))
     return copy && `names suggest that it is a non-production copy of ${titleOf(copy.manifest)}`

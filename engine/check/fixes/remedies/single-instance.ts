@@ -97,7 +97,7 @@ export function deliberateSingleReplica(target: Target): string | undefined {
  *   a product such as Jenkins or etcd. An image rule can state this too.
  * - It leads a cluster: its name ends in `coordinator`, `master`, `primary` or `leader`, and it elects no leader.
  * - It serves no requests, or each client must stay with one Pod, as with session affinity or WebSockets.
- * - It belongs to a stage before production, such as `dev`.
+ * - It belongs to a tier before production, such as `dev`.
  */
 export function whyNoMoreReplicas(target: Target): string | undefined {
   const state = stateOf(target)

@@ -111,7 +111,7 @@ interface SyncPreparation extends PrepareOptions, Pick<ResourceTracking, 'exclus
   readonly imageRules: readonly ImageRule[]
 }
 
-/** A placeholder in a field that the Application ignores is replaced in the cluster, so it gets a stand-in. */
+/** A placeholder in a field that the Application ignores is replaced in the cluster, so it gets a dummy value. */
 function withIgnoredFieldsSet<Loaded extends SourceLoadResult>(
   loaded: Loaded,
   { spec, imageRules }: SyncPreparation,

@@ -61,7 +61,7 @@ test.each([
     UNLISTED,
   ],
   [
-    'a folder of a stage whose applications a root lists',
+    'a folder of a tier whose applications a root lists',
     {
       ...ROOT,
       'argo/cache.yaml': application('cache', 'apps/prod/cache'),
@@ -278,7 +278,7 @@ test.each([
   expect(failingRules(files)).toEqual(expected)
 })
 
-test('a folder test above the repository does not hide the stage in it', () => {
+test('a folder test above the repository does not hide the tier in it', () => {
   const inside = {
     ...APPLIES_K8S,
     '.git/HEAD': '',
@@ -302,19 +302,16 @@ ${sops}`
   expect(failingRules({ 'pod.yaml': pod, 'db.yaml': secret })).toEqual(expected)
 })
 
-test.each(['work/shop', 'dev/shop'])(
-  'the path %s of the repository does not name a stage that a root lists',
-  (root) => {
-    const inside = {
-      '.git/HEAD': '',
-      'argo/web.yaml': application('web', 'apps/web'),
-      'apps/web/web.yaml': deployment('web'),
-      'infra/prod/db.yaml': broken('db'),
-    }
-    const files = Object.fromEntries(Object.entries(inside).map(([path, text]) => [`${root}/${path}`, text]))
-    expect(gradeOf(confirmed(files, root), { paths: [root] })).toBe('error')
-  },
-)
+test.each(['work/shop', 'dev/shop'])('the path %s of the repository does not name a tier that a root lists', (root) => {
+  const inside = {
+    '.git/HEAD': '',
+    'argo/web.yaml': application('web', 'apps/web'),
+    'apps/web/web.yaml': deployment('web'),
+    'infra/prod/db.yaml': broken('db'),
+  }
+  const files = Object.fromEntries(Object.entries(inside).map(([path, text]) => [`${root}/${path}`, text]))
+  expect(gradeOf(confirmed(files, root), { paths: [root] })).toBe('error')
+})
 
 test.each([
   [['hack/e2e-test.sh'], 'error'],

@@ -3,7 +3,7 @@
  * and the defaults of a chart. `unknown-deployment.ts` deals with an application that has no evidence either way.
  */
 
-import { stageIn } from '../../../links/names/stage.ts'
+import { tierIn } from '../../../links/names/tier.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import type { Application } from '../../model/applications/application.ts'
@@ -81,7 +81,7 @@ interface Clues {
   /** The applications that neither Flux nor Argo CD deploys. */
   readonly standalone: readonly Application[]
   /** The folders such as `apps/prod` of which Flux or Argo CD deploys something. */
-  readonly listedStages: ReadonlySet<string | undefined>
+  readonly listedTiers: ReadonlySet<string | undefined>
 }
 
 /** Whether commands or roots name some of the workloads that the repository deploys. */
@@ -97,16 +97,16 @@ function unnamedJudge(clues: Clues): (application: Application) => DeploymentEvi
   const outsideTests: CommandFinder = (source) => commandsOf(source).filter((one) => !isInTestScript(scope, one))
   const unlisted = doesListDeployments({ ...clues, commandsOf: outsideTests }) ? UNLISTED : UNLISTED_BY_TESTS
   const offersChart = offered.some(({ type }) => type === 'helm')
-  const isInListedStage = (path: string): boolean =>
-    !scope.isBootstrap(path) && clues.listedStages.has(scope.stageFolderOf(path))
+  const isInListedTier = (path: string): boolean =>
+    !scope.isBootstrap(path) && clues.listedTiers.has(scope.tierFolderOf(path))
   const mayBeDeployedUnseen = ({ type, path }: Application): boolean =>
-    (scope.isAppliedElsewhere(path) && !isInListedStage(path)) ||
+    (scope.isAppliedElsewhere(path) && !isInListedTier(path)) ||
     roots.some(({ hasUnknownTargets }) => hasUnknownTargets) ||
     commands.some((command) => command.hasUnknownPath && command.type === type && !command.isDryRun)
   // A pipeline that applies the files for staging leaves no doubt that something deploys those for production beside them.
   const isProductionOfApplied = ({ type, name, path }: Application): boolean =>
     type === 'manifests' &&
-    stageIn(baseName(name)) === 'production' &&
+    tierIn(baseName(name)) === 'production' &&
     offered.some((one) => one.path === path && commandsOf(one).some(isDeployment))
   return (application) => {
     if (scope.isExample(application.path) && offersChart) return UNLISTED
@@ -133,10 +133,10 @@ export function withEvidence(
   const byEntry = entryPointEvidence(entryPoints, { scope, commentAt, isApplied })
   const gitOpsEvidenceOf = gitOpsEvidenceFinder(byEntry)
   const roots = entryPoints.filter((entry) => isDeployed(byEntry.get(entry)!) && !scope.isExample(entry.label))
-  const listedStages = new Set(
-    applications.flatMap(({ deployedBy, path }) => (deployedBy && scope.stageFolderOf(path)) ?? []),
+  const listedTiers = new Set(
+    applications.flatMap(({ deployedBy, path }) => (deployedBy && scope.tierFolderOf(path)) ?? []),
   )
-  const clues = { scope, commands, commandsOf, roots, standalone, listedStages }
+  const clues = { scope, commands, commandsOf, roots, standalone, listedTiers }
   const judgeUnnamed = unnamedJudge(clues)
 
   const standaloneEvidenceOf = (application: Application): DeploymentEvidence | undefined => {

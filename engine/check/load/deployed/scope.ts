@@ -1,6 +1,6 @@
 /** What the user asked to check, and what the names of folders say about their use. */
 
-import { isExamplePath, isStageName, stageFolderOf, stageIn } from '../../../links/names/stage.ts'
+import { isExamplePath, isTierName, tierFolderOf, tierIn } from '../../../links/names/tier.ts'
 import { isWithin } from '../../../std/paths.ts'
 import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
 import { clean, join, relative } from '../../model/files/paths.ts'
@@ -20,18 +20,18 @@ export interface Scope {
   readonly isBootstrap: (path: string) => boolean
   /** That, or like an environment. Another repository often deploys `overlays/prod`, while this one has only a local setup. */
   readonly isAppliedElsewhere: (path: string) => boolean
-  /** Its outermost folder below the checked path that is named after a stage. */
-  readonly stageFolderOf: (path: string) => string | undefined
+  /** Its outermost folder below the checked path that is named after a tier. */
+  readonly tierFolderOf: (path: string) => string | undefined
 }
 
 const APPLIED_BY_HAND = /(?:^|\/)(?:bootstrap|clusters?|flux-system)(?:[/.]|$)/
 
-/** Leaves out a folder `test` that has one such as `prod` beside it, because it is then a stage too. `path` is below `root`. */
-function withoutTestStage(files: FileTree, root: string, path: string): string {
+/** Leaves out a folder `test` that has one such as `prod` beside it, because it is then a tier too. `path` is below `root`. */
+function withoutTestTier(files: FileTree, root: string, path: string): string {
   const [, parent = '.', rest] = /^(?:(.*?)\/)?test(?:\/|$)(.*)/.exec(path) ?? []
   const folder = join(root, parent)
   if (rest === undefined || files.refusal?.(folder) || !isFolder(files, folder)) return path
-  const isProduction = (name: string): boolean => isStageName(name) && stageIn(name) === 'production'
+  const isProduction = (name: string): boolean => isTierName(name) && tierIn(name) === 'production'
   return files.list(folder).some(isProduction) ? join(parent, rest) : path
 }
 
@@ -46,7 +46,7 @@ export function scopeOf(files: FileTree, { paths, config }: SourceOptions): Scop
   const rootOf = (path: string): string => roots.find((root) => !relative(root, path).startsWith('..')) ?? path
   const belowRoot = (path: string): string => relative(rootOf(path), path)
   const isExample = (path: string): boolean =>
-    isExamplePath(belowRoot(path)) && isExamplePath(withoutTestStage(files, rootOf(path), belowRoot(path)))
+    isExamplePath(belowRoot(path)) && isExamplePath(withoutTestTier(files, rootOf(path), belowRoot(path)))
   const isBootstrap = (path: string): boolean => !isExample(path) && APPLIED_BY_HAND.test(belowRoot(path))
   return {
     roots,
@@ -55,9 +55,9 @@ export function scopeOf(files: FileTree, { paths, config }: SourceOptions): Scop
     isExample,
     isHidden: (path) => /(?:^|\/)\.\w/.test(belowRoot(path)),
     isBootstrap,
-    isAppliedElsewhere: (path) => isBootstrap(path) || (!isExample(path) && stageIn(belowRoot(path)) !== 'unknown'),
-    stageFolderOf: (path) => {
-      const folder = stageFolderOf(belowRoot(path))
+    isAppliedElsewhere: (path) => isBootstrap(path) || (!isExample(path) && tierIn(belowRoot(path)) !== 'unknown'),
+    tierFolderOf: (path) => {
+      const folder = tierFolderOf(belowRoot(path))
       return folder && join(rootOf(path), folder)
     },
   }

@@ -34,7 +34,7 @@ test('a chart is rendered once for each way in which it is installed', () => {
   expect(report.coverage.leftOut).toEqual([])
 })
 
-test('a value that only the pipeline knows gets a stand-in, and is listed', () => {
+test('a value that only the pipeline knows gets a dummy value, and is listed', () => {
   const report = run({ ...CHART, 'deploy.sh': 'helm upgrade --install live ./web --set tag=$COMMIT' })
   expect(report).toMatchObject({ exit: 0, objects: [{ object: 'Deployment default/live-web' }] })
   expect(report.assumptions.map(({ subject }) => subject)).toContain('tag')

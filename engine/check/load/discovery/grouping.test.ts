@@ -49,7 +49,7 @@ test.each([
     { b: 'a b', c: 'a c' },
   ],
   [
-    'an alternative gets no file of another stage',
+    'an alternative gets no file of another tier',
     {
       'job-prod': version(1),
       'job-staging': version(2),
@@ -60,16 +60,16 @@ test.each([
     { 'job-prod': 'job-prod shared web-prod', 'job-staging': 'job-staging shared web-staging' },
   ],
   [
-    'an alternative gets a file of another stage that it needs',
+    'an alternative gets a file of another tier that it needs',
     { 'local-settings': SETTINGS, 'web-prod': pod('a', 'settings'), 'web-staging': pod('a') },
     { 'web-staging': 'local-settings web-staging', 'web-prod': 'local-settings web-prod' },
   ],
   [
-    'a file of a stage does not rename an alternative',
+    'a file of a tier does not rename an alternative',
     { 'a-prod': pod('a'), 'a-staging': pod('b'), b: version(1), c: version(2) },
     { b: 'a-prod b', c: 'a-staging c' },
   ],
-  ['stages alone make no alternatives', { 'web-prod': pod('a'), 'web-dev': pod('b') }, { '.': 'web-prod web-dev' }],
+  ['tiers alone make no alternatives', { 'web-prod': pod('a'), 'web-dev': pod('b') }, { '.': 'web-prod web-dev' }],
   [
     'an alternative provides nothing',
     { 'a/f': version(1) + pod('a', 'settings'), 'b/f': version(2) + SETTINGS, 'c/f': SETTINGS },

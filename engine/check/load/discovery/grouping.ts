@@ -4,7 +4,7 @@
  * namespace. A unit (`FileSet`) is what is joined: a folder, or one alternative in a folder.
  */
 
-import { stageIn } from '../../../links/names/stage.ts'
+import { tierIn } from '../../../links/names/tier.ts'
 import { lazy } from '../../../std/cache.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { type JsonObject, jsonEquals } from '../../../std/json-value.ts'
@@ -79,11 +79,11 @@ function compatibleFiles(candidates: readonly SourceFile[]): readonly SourceFile
   })
 }
 
-/** Leaves out the files that are named for production if an earlier one is named for a stage before it, and the reverse. */
-function ofOneStage(files: readonly SourceFile[]): readonly SourceFile[] {
-  const stages = files.map(({ path }) => stageIn(baseName(path)))
-  const first = stages.find((stage) => stage !== 'unknown')
-  return files.filter((_file, index) => stages[index] === 'unknown' || stages[index] === first)
+/** Leaves out the files that are named for production if an earlier one is named for a tier before it, and the reverse. */
+function ofOneTier(files: readonly SourceFile[]): readonly SourceFile[] {
+  const tiers = files.map(({ path }) => tierIn(baseName(path)))
+  const first = tiers.find((tier) => tier !== 'unknown')
+  return files.filter((_file, index) => tiers[index] === 'unknown' || tiers[index] === first)
 }
 
 /** In a folder with more alternatives than this, each gets only the shared files that it refers to. */
@@ -122,24 +122,24 @@ function unitsOfFolder(folder: string, files: readonly SourceFile[], isNamed: bo
     return [{ ...common, files, definitions: definitionsOf(files), assumptions: [] }]
   const layers: (readonly SourceFile[])[] = []
   for (let rest = files; rest.length > 0; ) {
-    const layer = new Set(compatibleFiles(ofOneStage(rest)))
+    const layer = new Set(compatibleFiles(ofOneTier(rest)))
     layers.push([...layer])
     rest = rest.filter((file) => !layer.has(file))
   }
   const first = definitionsOf(layers[0]!)
   return layers.map((layer, index) => {
     const rest = files.filter((file) => !layer.includes(file))
-    const others = ofOneStage([...layer, ...rest]).slice(layer.length)
-    const ofStage =
+    const others = ofOneTier([...layer, ...rest]).slice(layer.length)
+    const ofTier =
       layers.length > MAX_FULL_VARIANTS ? withNeededFiles(layer, others) : compatibleFiles([...layer, ...others])
     const chosen = withNeededFiles(
-      ofStage,
+      ofTier,
       rest.filter((file) => !others.includes(file)),
     )
     const rival = index === 0 ? definitionsOf(layers[1]!) : first
     const isDistinguishing = (file: SourceFile): boolean => conflictOf(definitionsOf([file]), rival) !== undefined
     const distinguishingFile =
-      layer.find(isDistinguishing) ?? layer.find(({ path }) => stageIn(baseName(path)) !== 'unknown') ?? layer[0]!
+      layer.find(isDistinguishing) ?? layer.find(({ path }) => tierIn(baseName(path)) !== 'unknown') ?? layer[0]!
     return {
       ...common,
       files: files.filter((file) => chosen.includes(file)),

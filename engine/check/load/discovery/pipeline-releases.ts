@@ -64,7 +64,7 @@ interface Installation {
 const IMAGE_KEY = /(?:^|\.)(?:image|imageName|imageTag|tag|repository)$/
 
 /**
- * A placeholder such as `__IMAGE_TAG__` for each unknown value that nothing else sets. It later gets a stand-in that fits its field.
+ * A placeholder such as `__IMAGE_TAG__` for each unknown value that nothing else sets. It later gets a dummy value that fits its field.
  * An image or a credential always gets one, because a default such as `latest` or `changeme` is not what runs.
  */
 function placeholderFlags(files: FileTree, chart: string, { command, release }: Installation): readonly SetFlag[] {

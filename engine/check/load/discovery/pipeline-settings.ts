@@ -97,7 +97,7 @@ function doubtsOfParts(
   })
 }
 
-/** Only values get stand-ins, so a key of a ConfigMap or Secret keeps the variable that `envsubst` replaces. */
+/** Only values get dummy values, so a key of a ConfigMap or Secret keeps the variable that `envsubst` replaces. */
 function variableKeyDoubts({ manifests, commands }: AppliedPart): readonly Doubt[] {
   if (!commands.every(({ isEdited }) => isEdited)) return []
   const fields = manifests

@@ -67,7 +67,7 @@ function mayAwaitValue(finding: Finding, line: string): boolean {
   return isLeftBlank || (unknownFieldOf(finding) === undefined && OTHER_PLACEHOLDER.test(code))
 }
 
-/** `$app` and `{app}` get no stand-in. */
+/** `$app` and `{app}` get no dummy value. */
 const UNREPLACED_VARIABLE = /\$[A-Za-z_]|\{\w+\}/
 
 /** The error of a selector or of labels is at their key, and its rejected value has the placeholder. */
@@ -76,7 +76,7 @@ function rejectsPlaceholder(finding: Finding): boolean {
   return UNREPLACED_VARIABLE.test(text) && !UNREPLACED_VARIABLE.test(textWithoutValue)
 }
 
-/** A placeholder may stand for more than a stand-in does, such as a key or a whole list. */
+/** A placeholder may stand for more than a dummy value does, such as a key or a whole list. */
 export const templateGuesses = (files: readonly SourceFile[]): readonly Guess[] =>
   files
     .filter(({ isTemplate, manifests }) => isTemplate && manifests.length > 0)

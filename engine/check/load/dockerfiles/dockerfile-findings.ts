@@ -6,7 +6,7 @@ import { type DockerfileMismatchCause, dockerfileMismatchRule } from '../../find
 import type { Application } from '../../model/applications/application.ts'
 import type { FileTree } from '../../model/files/file-tree.ts'
 import type { Finding } from '../../model/findings/finding.ts'
-import { isPortStandIn, standInFieldsOf } from '../../model/objects/assumption.ts'
+import { dummyValueFieldsOf, isDummyPort } from '../../model/objects/assumption.ts'
 import { locationIn } from '../../model/objects/identity.ts'
 import { indexManifests } from '../../model/objects/inventory.ts'
 import type { Workload } from '../../model/objects/workload.ts'
@@ -65,7 +65,7 @@ export function dockerfileChecker(files: FileTree): (application: Application) =
   return ({ path, manifests, assumptions }) => {
     const { workloads } = indexManifests(manifests)
     const dockerfileOf = findDockerfiles(path, workloads)
-    const hasMadeUpPorts = standInFieldsOf(assumptions).some(isPortStandIn)
+    const hasMadeUpPorts = dummyValueFieldsOf(assumptions).some(isDummyPort)
     return workloads.flatMap((workload) =>
       containersOf(workload).flatMap(({ container, path: field }) => {
         const dockerfile = dockerfileOf(container.image ?? '')

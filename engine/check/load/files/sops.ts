@@ -8,7 +8,7 @@ export const isEncrypted = (object: JsonObject): boolean => isMap(object.sops)
 export const isCiphertext = (value: unknown): boolean => typeof value === 'string' && /^ENC\[\w+,data:/.test(value)
 
 /** The text that replaces an encrypted string. */
-export const DECRYPTED_STAND_IN = 'encrypted'
+export const DECRYPTED_DUMMY_VALUE = 'encrypted'
 
 /** A ciphertext ends with the type of its value: `ENC[AES256_GCM,data:…,type:int]`. */
 function replacementFor(ciphertext: string, path: readonly string[], isSecret: boolean): JsonValue {
@@ -16,7 +16,7 @@ function replacementFor(ciphertext: string, path: readonly string[], isSecret: b
   if (ciphertext.endsWith('type:bool]')) return false
   if (isSecret && path[0] === 'type') return 'Opaque'
   // The API server requires JSON in these keys of a pull Secret.
-  const text = /^\.docker(cfg|configjson)$/.test(path[1] ?? '') ? '{"auths":{}}' : DECRYPTED_STAND_IN
+  const text = /^\.docker(cfg|configjson)$/.test(path[1] ?? '') ? '{"auths":{}}' : DECRYPTED_DUMMY_VALUE
   return path[0] === (isSecret ? 'data' : 'binaryData') ? base64OfText(text) : text
 }
 

@@ -1,10 +1,10 @@
 /**
  * What Flux writes after the `+` in the version of a chart, so that a new commit, digest or list of values files starts an upgrade.
  *
- * A stand-in is a made-up value for one that the input does not have.
+ * A dummy value is a made-up value for one that the input does not have.
  *
  * Upstream: github.com/fluxcd/source-controller/internal/controller, github.com/fluxcd/helm-controller/internal/controller
- * Left out: the commit of the checked repository and the generation of a HelmChart, which get stand-ins.
+ * Left out: the commit of the checked repository and the generation of a HelmChart, which get dummy values.
  */
 import { compareVersions, parseSemver } from '../../../helm/chart/semver.ts'
 import { type JsonObject, jsonListAt } from '../../../std/json-value.ts'
@@ -22,7 +22,7 @@ import { fileText } from '../files/text.ts'
 import { optionalTextAt } from './objects.ts'
 
 /** It is the same in both revisions of a change, so that an unrelated commit does not change every release. */
-const STAND_IN_REVISION = 'a1b2c3d4e5f6'
+const DUMMY_REVISION = 'a1b2c3d4e5f6'
 const FIRST_GENERATION = '1'
 
 export function resolutionOf(files: FileTree, source: RemoteSource): SourceResolution | undefined {
@@ -32,7 +32,7 @@ export function resolutionOf(files: FileTree, source: RemoteSource): SourceResol
 
 /** The first 12 digits of a commit or a digest. */
 export const shortSourceRevision = (resolution: SourceResolution | undefined): string =>
-  resolution?.revision.replace(/^\w+:/, '').slice(0, 12) ?? STAND_IN_REVISION
+  resolution?.revision.replace(/^\w+:/, '').slice(0, 12) ?? DUMMY_REVISION
 
 /** Flux ignores a list that has only `values.yaml`, also for a chart in a subfolder of its source. */
 export function effectiveValuesFiles(owner: Manifest, specPath: readonly string[]): readonly unknown[] {
@@ -53,14 +53,14 @@ export function helmChartVersionMetadata(
 }
 
 /** An assumption that explains the made-up revision, if a rendered object contains it. */
-export function standInRevisionAssumptions(
+export function dummyRevisionAssumptions(
   helmRelease: Manifest,
   versionMetadata: string | undefined,
   manifests: readonly Manifest[],
 ): readonly Assumption[] {
-  if (!versionMetadata?.startsWith(STAND_IN_REVISION)) return []
-  if (!manifests.some(({ object }) => JSON.stringify(object).includes(STAND_IN_REVISION))) return []
-  const message = `Flux appends "+" and the revision of the source to the version of the chart; ${STAND_IN_REVISION} stands in for that revision`
+  if (!versionMetadata?.startsWith(DUMMY_REVISION)) return []
+  if (!manifests.some(({ object }) => JSON.stringify(object).includes(DUMMY_REVISION))) return []
+  const message = `Flux appends "+" and the revision of the source to the version of the chart; ${DUMMY_REVISION} stands in for that revision`
   return [{ topic: 'input', subject: titleOf(helmRelease), message, place: helmRelease.place }]
 }
 

@@ -19,7 +19,7 @@ import type { Assumption } from '../../model/objects/assumption.ts'
 import { kindOf, locationIn, nameOf, namespaceOf, pathText } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { type AbsenceVerdict, judgeAbsence } from '../absence/verdict.ts'
-import { DECRYPTED_STAND_IN, isCiphertext } from '../files/sops.ts'
+import { DECRYPTED_DUMMY_VALUE, isCiphertext } from '../files/sops.ts'
 import type { RenderScope } from '../gitops/tool.ts'
 import {
   type FluxReference,
@@ -48,8 +48,8 @@ export type DecodedData = ReadonlyMap<string, string | undefined>
 export function decodedDataOf(manifest: Manifest): DecodedData {
   const entries = (field: string, decode: (text: string) => string): (readonly [string, string | undefined])[] =>
     Object.entries(jsonMapAt(manifest.object, field)).map(([key, value]) => {
-      const text = isCiphertext(value) ? DECRYPTED_STAND_IN : decode(String(value ?? ''))
-      return [key, text === DECRYPTED_STAND_IN || isCiphertext(text) ? undefined : text]
+      const text = isCiphertext(value) ? DECRYPTED_DUMMY_VALUE : decode(String(value ?? ''))
+      return [key, text === DECRYPTED_DUMMY_VALUE || isCiphertext(text) ? undefined : text]
     })
   return new Map([
     ...entries('data', kindOf(manifest) === 'Secret' ? textOfBase64 : String),

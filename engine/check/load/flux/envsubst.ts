@@ -7,8 +7,8 @@
 import { type Budget, type Limit, NESTING_DEPTH, newBudget, spend } from '../../../std/budget.ts'
 import { matchesWildcard } from '../../../std/wildcard.ts'
 
-/** The value of a variable. `standIn` replaces the whole expression, whatever its operator. */
-export type VariableLookup = (name: string, hasDefault: boolean) => string | { readonly standIn: string }
+/** The value of a variable. `dummyValue` replaces the whole expression, whatever its operator. */
+export type VariableLookup = (name: string, hasDefault: boolean) => string | { readonly dummyValue: string }
 
 interface Scanner {
   readonly text: string
@@ -115,7 +115,7 @@ function readExpression(scanner: Scanner, depth: number): string {
   scanner.isBroken ||= !take(scanner, '}')
   if (scanner.isBroken) return ''
   const value = scanner.lookup(name!, DEFAULT_OPERATOR.test(operator))
-  if (typeof value !== 'string') return value.standIn
+  if (typeof value !== 'string') return value.dummyValue
   spend(scanner.budget, costOf(value, operator, operands))
   return length ? String(value.length) : applyOperator(value, operator, operands)
 }

@@ -270,7 +270,7 @@ describe('postBuild', () => {
         ),
       },
     ],
-  ])('a value that is %s gets a stand-in', (_, more) => {
+  ])('a value that is %s gets a dummy value', (_, more) => {
     const { first, named, reported } = load({ ...app(FROM), ...more, 'app/web.yaml': scaled })
     expect([first('app').object.spec.replicas, reported]).toEqual([1, []])
     expect(named('app').assumptions.map(({ subject }) => subject)).toContain('§{N}'.replace('§', '$'))

@@ -24,7 +24,7 @@ import { loadChart } from '../helm/helm.ts'
 import { MAX_RELEASE_NAME_LENGTH } from '../helm/release-name.ts'
 import { helmDelivery } from '../steps/helm.ts'
 import { isHelmHook } from '../steps/helm-steps.ts'
-import { standInRevisionAssumptions } from './chart-version.ts'
+import { dummyRevisionAssumptions } from './chart-version.ts'
 import { findChart } from './charts.ts'
 import type { FluxDiagnostics } from './data-objects.ts'
 import { helmController, unmodelledInstallAssumptions } from './helm-controller.ts'
@@ -144,7 +144,7 @@ export function renderHelmRelease(helmRelease: FluxAppliedManifest, scope: Rende
         ),
     assumptions: [
       ...assumptions,
-      ...standInRevisionAssumptions(helmRelease, versionMetadata, manifests),
+      ...dummyRevisionAssumptions(helmRelease, versionMetadata, manifests),
       ...unmodelledInstallAssumptions(helmRelease),
     ],
     skipped,

@@ -32,7 +32,7 @@ export const isInClusterFolder: ManifestPredicate = ({ place }) => /(^|\/)cluste
 export interface FluxAppliedManifest extends Manifest {
   /** True if that Kustomization is reached from a cluster's root folder, such as `clusters/prod`, in the checked files. */
   readonly isReachedFromClusterRoot?: boolean
-  /** Some of its variables have no known value, and were replaced by stand-ins. */
+  /** Some of its variables have no known value, and were replaced by dummy values. */
   readonly hasMadeUpValues?: boolean
   /** The variables on which it depends, and whose values are encrypted or come from an object that is not in the input. */
   readonly unknownVariables?: readonly string[]

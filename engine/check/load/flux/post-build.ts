@@ -2,7 +2,7 @@
  * Substitutes the variables of `spec.postBuild` in the objects of a Flux Kustomization. Flux substitutes in the YAML text of each object
  * and parses it again, so a scalar that needs no quotes takes the type of its new text.
  *
- * A variable is unknown if its value is encrypted or outside the input. It gets a stand-in: a made-up value that suits the field.
+ * A variable is unknown if its value is encrypted or outside the input. It gets a dummy value: a made-up value that suits the field.
  *
  * Upstream: github.com/fluxcd/pkg/kustomize
  */
@@ -13,12 +13,12 @@ import { formatYaml, parseYaml } from '../../../std/yaml.ts'
 import { type FluxSubstitutionCause, fluxSubstitutionRule } from '../../findings/gitops/flux-substitution.ts'
 import { unsetVariableRule } from '../../findings/gitops/unset-variable.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { type Assumption, addStandIn } from '../../model/objects/assumption.ts'
+import { type Assumption, addDummyValue } from '../../model/objects/assumption.ts'
 import { locationIn, nameOf, pathText } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { withObject } from '../files/positions.ts'
 import type { GitOpsObject } from '../gitops/tool.ts'
-import { standInValue } from '../prepare/stand-in-values.ts'
+import { dummyValueFor } from '../prepare/dummy-values.ts'
 import { isSubstitutionDisabled, placeholderFieldAt, UNRESOLVED } from '../prepare/variables.ts'
 import type { FluxDiagnostics } from './data-objects.ts'
 import { envsubst, FLUX_SUBSTITUTION } from './envsubst.ts'
@@ -33,7 +33,7 @@ interface Substitution {
   /** The variables that have been reported. */
   readonly reported: Set<string>
   /** An assumption for each variable of unknown value. */
-  readonly standIns: Map<string, Assumption>
+  readonly dummyValues: Map<string, Assumption>
   readonly budget: Budget
   readonly manifest: Manifest
   /** A field of the manifest has a variable of unknown value. */
@@ -81,7 +81,7 @@ function lookUpVariable(
   reported.add(name)
   if (isUnknown) {
     const subject = `\${${name}}`
-    addStandIn(state.standIns, manifest, path, { topic: 'input', subject, message: UNRESOLVED })
+    addDummyValue(state.dummyValues, manifest, path, { topic: 'input', subject, message: UNRESOLVED })
   }
   if (isFirst && !isUnknown) {
     const meant = similarName(name, [...variables.values.keys()])
@@ -102,7 +102,7 @@ function lookUpVariable(
 }
 
 /** A made-up value for a field whose `text` has marks of unknown variables. `name` is the first of them. */
-function standInForUnknownVariables(
+function dummyValueForUnknownVariables(
   state: Substitution,
   path: readonly string[],
   text: string,
@@ -115,7 +115,7 @@ function standInForUnknownVariables(
   state.hasMadeUpValues = true
   return isPassedOn
     ? fill((variable) => `\${${variable}}`)
-    : standInValue(placeholderFieldAt(state.manifest.object, path), name, fill)
+    : dummyValueFor(placeholderFieldAt(state.manifest.object, path), name, fill)
 }
 
 /** Whether kustomize writes the text as a plain YAML scalar. */
@@ -133,7 +133,7 @@ function typedResult(state: Substitution, path: readonly string[], value: JsonVa
 function substituteText(state: Substitution, text: string, path: readonly string[]): JsonValue {
   const result = envsubst(
     text,
-    (name, hasDefault) => lookUpVariable(state, path, name, hasDefault) ?? { standIn: `\uE000${name}\uE001` },
+    (name, hasDefault) => lookUpVariable(state, path, name, hasDefault) ?? { dummyValue: `\uE000${name}\uE001` },
     state.budget,
   )
   if (result === undefined) {
@@ -141,7 +141,7 @@ function substituteText(state: Substitution, text: string, path: readonly string
     return text
   }
   const [unknown] = result.matchAll(UNKNOWN_VARIABLE_MARK)
-  if (unknown) return standInForUnknownVariables(state, path, result, unknown[1]!)
+  if (unknown) return dummyValueForUnknownVariables(state, path, result, unknown[1]!)
   if (result === text || !isUnquoted(text)) return result
   const parsed = parseYaml(`value: ${result}`)
   if (parsed.ok) return typedResult(state, path, jsonAtPath(parsed.value, 'value') ?? null)
@@ -175,7 +175,7 @@ export function substituted(
 ): readonly SubstitutedManifest[] {
   const reported = new Set<string>()
   const budget = newBudget(FLUX_SUBSTITUTION)
-  const standIns = new Map<string, Assumption>()
+  const dummyValues = new Map<string, Assumption>()
   const results = manifests.map((manifest) => {
     const { object } = manifest
     if (isSubstitutionDisabled(object) || !hasExpression(object)) return { manifest, hasMadeUpValues: false }
@@ -184,7 +184,7 @@ export function substituted(
       variables,
       diagnostics,
       reported,
-      standIns,
+      dummyValues,
       budget,
       manifest,
       hasMadeUpValues: false,
@@ -200,7 +200,7 @@ export function substituted(
       unknownFields: [...unknownFields],
     }
   })
-  diagnostics.assumptions.push(...standIns.values())
+  diagnostics.assumptions.push(...dummyValues.values())
   return results
 }
 

@@ -29,7 +29,7 @@ import { fileText } from '../files/text.ts'
 import { partOf } from '../gitops/set-values.ts'
 import type { RenderScope } from '../gitops/tool.ts'
 import type { ValuesLayer } from '../helm/helm.ts'
-import { type Fill, standInValue } from '../prepare/stand-in-values.ts'
+import { dummyValueFor, type Fill } from '../prepare/dummy-values.ts'
 import { placeholderFieldAt } from '../prepare/variables.ts'
 import { decodedDataOf, type FluxDiagnostics, findData, isOptionalReference } from './data-objects.ts'
 import { newValuesMerger, type ValuesMerger } from './merge-values.ts'
@@ -179,13 +179,13 @@ function documentLayer(
 const withoutOuterQuotes = (text: string): string => text.replace(/^["']+|["']+$/g, '')
 
 /** A made-up text for the unknown content of `key`, which suits the name of the value at `target`: a number for a port, for example. */
-function standInText(target: string, key: string): string {
+function dummyText(target: string, key: string): string {
   // Helm values belong to no object with a schema, so only the path tells the type.
   const noObject = {}
   const field = placeholderFieldAt(noObject, ['values', ...target.split('.')])
   // The whole text is one placeholder, which is named after the key.
   const fillPlaceholder: Fill = (replacementFor) => replacementFor(key)
-  return String(standInValue(field, key, fillPlaceholder))
+  return String(dummyValueFor(field, key, fillPlaceholder))
 }
 
 /** The values of an entry with a `targetPath`, which Flux sets as `helm --set TARGET=TEXT` does. An unknown text is made up. */
@@ -197,7 +197,7 @@ function pathLayer(
 ): readonly ValuesLayer[] {
   const { reference, dataObject, key } = entry
   const { from, path } = reference
-  const text = entry.text ?? standInText(target, key)
+  const text = entry.text ?? dummyText(target, key)
   // Flux removes the quotes around a text, and keeps it a string, as --set-string does.
   const isQuoted = /^(["'])[\s\S]*\1$/.test(text)
   const setIn = (table: Table): void => {

@@ -16,14 +16,14 @@ import { parseHelmError } from '../charts/parse-helm-error.ts'
 import { objectLinkKey } from '../files/links.ts'
 
 /** Stands for a value whose default is in a missing subchart. */
-const STAND_IN_VALUE = 'kubefold-unknown'
+const DUMMY_VALUE = 'kubefold-unknown'
 
 /** Whether a subchart has not been fetched, so that an empty chart takes its place. */
 type IsAbsent = (chart: Chart) => boolean
 
 /**
  * The paths in `.Values` that a template reads, as far as its text shows: `.Values.db.port`, `index .Values "db" "port"`, and `.port`
- * anywhere in a template that has `with .Values.db`. A path too many only adds a stand-in that nothing reads.
+ * anywhere in a template that has `with .Values.db`. A path too many only adds a dummy value that nothing reads.
  */
 function valuesReadBy(text: string): readonly string[] {
   const direct = [...text.matchAll(/\.Values\)?((?:\.\w+)*)((?: +"[^"\s.]+")*)/g)].map(([, dotted, indexed]) =>
@@ -61,20 +61,20 @@ function suppliedPaths(chart: Chart, isAbsent: IsAbsent): readonly string[] {
   ]
 }
 
-/** Sets each path that a missing subchart may supply to a stand-in value, unless the path has a value. */
+/** Sets each path that a missing subchart may supply to a dummy value, unless the path has a value. */
 function withUnknowns(enabled: Chart, values: ValueMap, isAbsent: IsAbsent): ValueMap {
   const known = coalesceValues(enabled, values)
-  // A path below a scalar or a list does not count, because its stand-in would replace that value with a map.
+  // A path below a scalar or a list does not count, because its dummy value would replace that value with a map.
   const isUnset = (path: string): boolean => {
     if (valueAt(known, path) !== undefined) return false
     const parent = path.slice(0, Math.max(path.lastIndexOf('.'), 0))
     return parent === '' || isMap(valueAt(known, parent)) || isUnset(parent)
   }
-  // Sorting puts `db.auth` before `db.auth.user`, so that the map of the longer path replaces the stand-in of the shorter one.
+  // Sorting puts `db.auth` before `db.auth.user`, so that the map of the longer path replaces the dummy value of the shorter one.
   return [...new Set(suppliedPaths(enabled, isAbsent))]
     .filter(isUnset)
     .sort()
-    .map((path) => path.split('.').reduceRight<Value>((inner, key) => ({ [key]: inner }), STAND_IN_VALUE) as ValueMap)
+    .map((path) => path.split('.').reduceRight<Value>((inner, key) => ({ [key]: inner }), DUMMY_VALUE) as ValueMap)
     .reduce<ValueMap>(mergeMaps, values)
 }
 
@@ -91,12 +91,12 @@ function withoutTemplate(chart: Chart, helmPath: string): Chart {
 
 /**
  * Whether an unknown value left a blank. One that only decides a condition or has a `default` leaves a complete object. `plain` was
- * rendered with the user's values, and `filled` also with `STAND_IN_VALUE` for the unknown ones.
+ * rendered with the user's values, and `filled` also with `DUMMY_VALUE` for the unknown ones.
  */
 function hasBlank(plain: JsonValue | undefined, filled: JsonValue | undefined): boolean {
   if (plain === undefined || filled === undefined || plain === filled) return false
   if (plain === null || plain === '') return true
-  if (typeof plain !== 'object') return String(filled).replaceAll(STAND_IN_VALUE, '') === String(plain)
+  if (typeof plain !== 'object') return String(filled).replaceAll(DUMMY_VALUE, '') === String(plain)
   return Object.entries(plain).some(([key, item]) =>
     hasBlank(item, jsonAtPath(filled, isList(plain) ? Number(key) : key)),
   )
@@ -161,20 +161,20 @@ export interface PartialRelease {
 }
 
 /**
- * Renders the chart twice, with and without stand-ins for the unknown values, and keeps the objects in which they leave
+ * Renders the chart twice, with and without dummy values for the unknown values, and keeps the objects in which they leave
  * no blank. A template that fails for lack of a subchart is left out. An error that the subcharts would not have
  * prevented is returned.
  */
 export function renderPartially(release: PartialRelease): SourceLoadResult | TemplateError {
   const { values, render } = release
-  const standIns = withUnknowns(release.enabled, values, release.isAbsent)
+  const dummyValues = withUnknowns(release.enabled, values, release.isAbsent)
   let { chart } = release
   let skipsSchema = false
   let lacksTemplates = false
   for (let round = 0; round < MAX_FAILING_TEMPLATES; round++) {
     const plain = catchTemplateError(() => render(chart, values, skipsSchema))
-    // The schema is always skipped here, because a stand-in may have the wrong type.
-    const filled = standIns === values ? plain : catchTemplateError(() => render(chart, standIns, true))
+    // The schema is always skipped here, because a dummy value may have the wrong type.
+    const filled = dummyValues === values ? plain : catchTemplateError(() => render(chart, dummyValues, true))
     const failure = [plain, filled].find(isTemplateError)
     if (!failure) return withoutBlanks(plain as SourceLoadResult, filled as SourceLoadResult)
     const error = parseHelmError(failure.message)
@@ -183,7 +183,7 @@ export function renderPartially(release: PartialRelease): SourceLoadResult | Tem
       skipsSchema = true
       continue
     }
-    // An error that the stand-ins do not change is the chart's own. That no longer follows once a named template or an entry of
+    // An error that the dummy values do not change is the chart's own. That no longer follows once a named template or an entry of
     // `.Subcharts` was missing, because later errors may come from the templates that were left out for it. An unset value of the
     // chart's own is an exception.
     lacksTemplates ||= error.lacksSubchartPart

@@ -10,7 +10,7 @@ import { kindOf, nameOf } from '../../model/objects/identity.ts'
 import { indexManifests } from '../../model/objects/inventory.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { isReleaseName } from '../helm/release-name.ts'
-import { scalarFieldsIn } from '../prepare/stand-in-guesses.ts'
+import { scalarFieldsIn } from '../prepare/dummy-value-guesses.ts'
 
 /** Each one costs a render and a simulation. */
 const MAX_NAMES = 2

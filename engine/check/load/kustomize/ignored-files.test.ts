@@ -42,7 +42,7 @@ test.each([
     'configMapGenerator: [{name: app, envs: [.env], literals: [A=b]}]',
     { main: { image: 'postgres:17', envFrom: [{ configMapRef: { name: 'app' } }] } },
   ],
-])('%s gets a stand-in, which is listed and causes no finding', async (_title, generators, shape) => {
+])('%s gets a dummy value, which is listed and causes no finding', async (_title, generators, shape) => {
   const report = await check(generators, shape)
   expect(findingsText(report)).toBe('')
   expect(allAssumptions(report).map(({ type }) => type)).toContain('ignored-file')

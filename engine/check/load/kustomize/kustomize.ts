@@ -21,7 +21,7 @@ import { decodeText } from '../files/text.ts'
 import { deferredKustomization } from '../outline/deferrable.ts'
 import { secretsOfKustomization } from '../secrets/kustomize-input.ts'
 import { maskKustomizeError } from '../secrets/tool-errors.ts'
-import { buildWithStandIns, isIgnoredGeneratorFile } from './ignored-files.ts'
+import { buildWithDummyFiles, isIgnoredGeneratorFile } from './ignored-files.ts'
 import { absentEntryFindings, failedBuildFindings, placeOfRemote } from './kustomize-findings.ts'
 import { type KnownFiles, locatedResources } from './kustomize-positions.ts'
 import { type BuildSettings, cachedBuild } from './kustomize-run.ts'
@@ -62,10 +62,10 @@ export function loadKustomization(
     )
   const ignored = options.isFromGit ? [] : absent.filter((reference) => isIgnoredGeneratorFile(files, reference))
   const others = absent.filter((reference) => !ignored.includes(reference))
-  const withStandIns =
-    ignored.length > 0 && others.every(canBeLeftOut) ? buildWithStandIns(files, ignored, build) : undefined
-  const built = withStandIns ?? (absent.every(canBeLeftOut) ? build(files) : failedLoad([]))
-  const reported = withStandIns ? others : absent
+  const withDummyFiles =
+    ignored.length > 0 && others.every(canBeLeftOut) ? buildWithDummyFiles(files, ignored, build) : undefined
+  const built = withDummyFiles ?? (absent.every(canBeLeftOut) ? build(files) : failedLoad([]))
+  const reported = withDummyFiles ? others : absent
   const findings = [...reported.flatMap((reference) => absentEntryFindings(files, root, reference)), ...built.findings]
   return withLocalPlaces({ ...built, findings }, (place) => placeOfRemote(files, references, place))
 }

@@ -79,7 +79,7 @@ function envsubst(call: Call): readonly Output[] {
     })
     return { ...source, isEdited: true, variables: { ...Object.fromEntries(known), ...source.variables } }
   }
-  // The variables apply, and one without a known value gets a stand-in, so this edit leaves no doubt.
+  // The variables apply, and one without a known value gets a dummy value, so this edit leaves no doubt.
   const outputs = mapSources(withUnknownTexts(call, filesOrInput(call, flagValues(parsed, 'i'))), withVariables)
   for (const path of flagValues(parsed, 'o')) writeFile(call, path, outputs)
   return outputs

@@ -32,7 +32,7 @@ function readAssignment(name: NamedSetFlag['name'], assignment: string): NamedSe
   const value = publicValue(key, text)
   const flag = { name, argument: `${key}=${value}` }
   if (value !== undefined && isValid(flag)) return flag
-  // A template can loop over `hosts={$HOST}` only if its stand-in is a list too.
+  // A template can loop over `hosts={$HOST}` only if its dummy value is a list too.
   return text.startsWith(name === 'set-json' ? '["' : '{') ? `${key}[0]` : key
 }
 

@@ -2,7 +2,7 @@
  * Replaces placeholders in manifests, so that the manifests can be applied to the simulated cluster.
  *
  * A placeholder is text that a script or a person replaces before deploying. It is either a token, such as `__HOST__`,
- * `<your domain>` or `((NAME))`, or an image name, such as `controller:latest` or `ko://…`. A stand-in is the valid
+ * `<your domain>` or `((NAME))`, or an image name, such as `controller:latest` or `ko://…`. A dummy value is the valid
  * value that the checker uses instead. The report lists each replacement as an assumption.
  */
 import { isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
@@ -12,13 +12,13 @@ import { similarOfficialImage } from '../../../images/registry/similar-image.ts'
 import { memoize } from '../../../std/cache.ts'
 import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
 import type { SourceLoadResult } from '../../model/applications/application.ts'
-import { type Assumption, addStandIn } from '../../model/objects/assumption.ts'
+import { type Assumption, addDummyValue } from '../../model/objects/assumption.ts'
 import { builtInKindOf, nameOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { withObject } from '../files/positions.ts'
 import { hasString, mapStrings } from '../files/strings.ts'
+import { dummyValueFor, type PlaceholderField } from './dummy-values.ts'
 import { classifyImage } from './image-class.ts'
-import { type PlaceholderField, standInValue } from './stand-in-values.ts'
 import { typeAt } from './variables.ts'
 
 const TOKEN_FORMS: readonly RegExp[] = [
@@ -105,7 +105,7 @@ const isVariableName = (text: string, path: readonly string[]): boolean =>
   path.at(-1) === 'name' && /^(env|httpHeaders)$/.test(path.at(-3) ?? '') && /^[\w-]+$/.test(text)
 
 /** Returns a valid value for a field whose text has a token, or undefined if the API server would accept the token. */
-function standInForToken(
+function dummyValueForToken(
   manifest: Manifest,
   text: string,
   path: readonly string[],
@@ -123,7 +123,7 @@ function standInForToken(
   const hasSyntax = type.scalar === 'bytes' || isLabel || (hasFormat(field, path, type) && !isFreeText)
   if (!isValidatedField && !(hasSyntax && isClearToken)) return undefined
   const fill = (replacement: (name: string) => string): string => text.replace(token, replacement)
-  return standInValue({ object, path, field, type }, text.match(token)![0], fill)
+  return dummyValueFor({ object, path, field, type }, text.match(token)![0], fill)
 }
 
 const IMAGE_MESSAGE = 'is a placeholder that must be replaced before deploying, and runs as a stand-in'
@@ -137,7 +137,7 @@ export interface PlaceholderOptions {
   readonly isEdited?: boolean | undefined
   /** The manifests are those of a discovered kustomization, whose images an overlay elsewhere may set. */
   readonly isBase?: boolean
-  /** Limits the fields that get stand-ins. */
+  /** Limits the fields that get dummy values. */
   readonly isReplaceable?: (manifest: Manifest, path: readonly string[]) => boolean
 }
 
@@ -167,7 +167,7 @@ const mayHavePlaceholder = memoize(
   CACHED_OBJECTS,
 )
 
-/** The stand-in for one string of a manifest, with the topic and the message of its assumption. Undefined if the string stays. */
+/** The dummy value for one string of a manifest, with the topic and the message of its assumption. Undefined if the string stays. */
 function replacementFor(
   manifest: Manifest,
   text: string,
@@ -182,12 +182,12 @@ function replacementFor(
     const isFilledIn = hasEditedToken && text.includes('$(')
     if (!isFilledIn && !needsStandIn(text, options)) return undefined
     const imageField = { object: manifest.object, path, field: 'image', type: undefined }
-    const value = standInValue(imageField, text, (replacement) => replacement(text))
+    const value = dummyValueFor(imageField, text, (replacement) => replacement(text))
     return { value, topic: 'images', message: IMAGE_MESSAGE }
   }
   if (!(hasEditedToken || hasToken(text)) || isExplicitInput(manifest)) return undefined
-  const value = standInForToken(manifest, text, path, hasEditedToken ? EDITED_TOKEN : TOKEN)
-  // `false` is the stand-in for any boolean field. A token in such a field stays as it is written.
+  const value = dummyValueForToken(manifest, text, path, hasEditedToken ? EDITED_TOKEN : TOKEN)
+  // `false` is the dummy value for any boolean field. A token in such a field stays as it is written.
   return value === undefined || value === false ? undefined : { value, topic: 'input', message: VALUE_MESSAGE }
 }
 
@@ -199,7 +199,7 @@ function subjectOf(manifest: Manifest, text: string, path: readonly string[]): s
 }
 
 /**
- * Returns `loaded`, the manifests of one folder, chart or kustomization, with stand-ins and with an assumption for each
+ * Returns `loaded`, the manifests of one folder, chart or kustomization, with dummy values and with an assumption for each
  * placeholder.
  *
  * A placeholder for an image, such as `gcr.io/PROJECT_ID/web`, runs as a stand-in because a pipeline probably replaces
@@ -214,7 +214,7 @@ export function withoutPlaceholders<T extends SourceLoadResult>(loaded: T, optio
       const replacement = replacementFor(manifest, text, path, options)
       if (!replacement || options.isReplaceable?.(manifest, path) === false) return text
       const { value, topic, message } = replacement
-      addStandIn(assumptions, manifest, path, { topic, subject: subjectOf(manifest, text, path), message })
+      addDummyValue(assumptions, manifest, path, { topic, subject: subjectOf(manifest, text, path), message })
       return value
     })
     return withObject(manifest, replaced as JsonObject)

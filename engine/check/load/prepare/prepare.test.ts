@@ -90,7 +90,7 @@ describe('placeholders', () => {
     expect(prepared(text, { TAG: '1' }).assumptions).toEqual([])
   })
 
-  test('unresolved ones get valid stand-ins and an assumption each', () => {
+  test('unresolved ones get valid dummy values and an assumption each', () => {
     const text = deployment(
       'web',
       'ghcr.io/acme/web:${TAG}',

@@ -6,7 +6,7 @@ import { kindOfObject } from '../../../api/schema-table.ts'
 import { isMap, type JsonObject } from '../../../std/json-value.ts'
 import type { Skipped, SourceLoadResult } from '../../model/applications/application.ts'
 import { crdSpecOf } from '../../model/objects/as-written.ts'
-import { type Assumption, addStandIn } from '../../model/objects/assumption.ts'
+import { type Assumption, addDummyValue } from '../../model/objects/assumption.ts'
 import { hookEvents, runsOnInstall, withHookName } from '../../model/objects/hooks.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { writtenMetadata } from '../../model/objects/metadata.ts'
@@ -119,7 +119,7 @@ export function prepare(
     return withObject(
       manifest,
       withVariables(plain, variables, (name, path) =>
-        addStandIn(assumptions, manifest, path, { topic: 'input', subject: `\${${name}}`, message: UNRESOLVED }),
+        addDummyValue(assumptions, manifest, path, { topic: 'input', subject: `\${${name}}`, message: UNRESOLVED }),
       ),
     )
   })

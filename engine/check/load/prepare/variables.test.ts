@@ -49,7 +49,7 @@ test.each([
   ['Secret', 'data: {a: $UNSET}', `data: {a: ${btoa('placeholder')}}`],
   ['Database', 'spec: {value: $NAME-$UNSET}', 'spec: {value: shop-unset}'],
   ['Pod', podSpec('env: [{name: $UNSET}]'), podSpec('env: [{name: unset}]')],
-])('a %s with %s gets a stand-in', (kind, fields, expected) =>
+])('a %s with %s gets a dummy value', (kind, fields, expected) =>
   expect(substitute(kind, fields)).toEqual({ result: object(kind, expected), unresolved: ['UNSET'] }),
 )
 

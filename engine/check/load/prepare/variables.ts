@@ -1,7 +1,7 @@
 /**
  * Substitutes the placeholders that envsubst or Flux fills in before manifests are applied: `${NAME}`,
  * `${NAME:=default}` and `$NAME`. Scripts and configuration data use the same syntax for their own variables, so there
- * only the variables that the user defined are replaced. A variable without a value gets a stand-in, which is a value
+ * only the variables that the user defined are replaced. A variable without a value gets a dummy value, which is a value
  * that is valid for its field.
  */
 
@@ -13,11 +13,11 @@ import { getOwn } from '../../../std/own.ts'
 import { writtenAnnotation, writtenLabel } from '../../model/objects/metadata.ts'
 import { customWorkloadKindOf, POD_TEMPLATE_TYPE } from '../files/custom-workload-kinds.ts'
 import { hasString, mapStrings } from '../files/strings.ts'
-import { type PlaceholderField, standInValue } from './stand-in-values.ts'
+import { dummyValueFor, type PlaceholderField } from './dummy-values.ts'
 
 export type VariableValues = Readonly<Record<string, string>>
 
-/** Called for each variable that got a stand-in, with the path of its field. */
+/** Called for each variable that got a dummy value, with the path of its field. */
 export type OnUnresolved = (name: string, path: readonly string[]) => void
 
 export const UNRESOLVED = 'has no value, so a stand-in was used; set it under "variables" in kubefold.yaml'
@@ -96,7 +96,7 @@ function substituteInField(
   if (names.length === 0) return resolved === text ? text : typed(resolved, placeholderField)
   if (names.every((name) => isArgoBuildVariable(placeholderField, name))) return resolved
   for (const name of names) onUnresolved(name, placeholderField.path)
-  return standInValue(placeholderField, names[0]!, (replacement) =>
+  return dummyValueFor(placeholderField, names[0]!, (replacement) =>
     resolved.replace(VARIABLE_REFERENCE, (...match) => replacement(match[1] ?? match[4])),
   )
 }

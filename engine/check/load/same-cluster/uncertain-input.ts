@@ -16,7 +16,7 @@ const deployerFolderOf = ({ deployedBy }: Application): string | undefined =>
 export const isSameCluster = (one: Application, other: Application): boolean =>
   one.environment !== IN_CLUSTER || deployerFolderOf(one) === deployerFolderOf(other)
 
-/** Whether the manifest may have a stand-in for a variable whose value is not known. */
+/** Whether the manifest may have a dummy value for a variable whose value is not known. */
 export const hasMadeUpValues = (application: Application, manifest: Manifest): boolean =>
   [manifest, application.deployedBy].some((one) => (one as FluxAppliedManifest | undefined)?.hasMadeUpValues) ||
   application.assumptions.some(({ standInFields = [] }) =>

@@ -3,7 +3,7 @@
 import { base64OfText } from '../../../std/base64.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { MIN_PART_LENGTH } from '../../model/objects/secrets.ts'
-import { DECRYPTED_STAND_IN } from '../files/sops.ts'
+import { DECRYPTED_DUMMY_VALUE } from '../files/sops.ts'
 import { credentialsInText, isCredentialKey } from './credentials.ts'
 import { innerValuesOf, MAX_PARSED_LENGTH } from './inner-values.ts'
 import type { SecretEntry } from './secret-data.ts'
@@ -17,9 +17,9 @@ const SWITCH = /^(?:true|false|null|none|enabled|disabled|default|always|never|o
 const API_CONSTANT =
   /^(?:Recreate|RollingUpdate|OnDelete|OrderedReady|Parallel|IfNotPresent|OnFailure|ClusterIP|NodePort|LoadBalancer|ExternalName|ClusterFirst|Read(?:Write|Only)(?:Once|OncePod|Many)|Filesystem|RuntimeDefault|NoSchedule|NoExecute|DoNotSchedule|ScheduleAnyway|Prefix|ImplementationSpecific)$/
 
-/** Whether the text is too common to be a secret. `DECRYPTED_STAND_IN` is what kubefold puts in place of a value that SOPS encrypted. */
+/** Whether the text is too common to be a secret. `DECRYPTED_DUMMY_VALUE` is what kubefold puts in place of a value that SOPS encrypted. */
 export const isConstant = (text: string): boolean =>
-  SWITCH.test(text) || API_CONSTANT.test(text) || text === DECRYPTED_STAND_IN
+  SWITCH.test(text) || API_CONSTANT.test(text) || text === DECRYPTED_DUMMY_VALUE
 
 /** Words that look generated, such as a token in a URL. They are masked where they are copied without the rest of their value. */
 export const generatedWordsIn = (text: string): readonly string[] =>

@@ -20,7 +20,7 @@ export type AssumptionType =
   | 'assumed-to-exist'
   /** The same for something that the subject needs, such as the volume of a claim or the Pods of a Service. */
   | 'target-assumed-to-exist'
-  /** A file of a kustomize generator is ignored by git, and got a stand-in. */
+  /** A file of a kustomize generator is ignored by git, and got a dummy value. */
   | 'ignored-file'
   /** The Config describes no nodes, so they were chosen to fit the manifests. */
   | 'inferred-nodes'
@@ -42,19 +42,22 @@ export interface Assumption {
   readonly message: string
   /** The first place in the input that needed it. */
   readonly place: Place
-  /** For a placeholder such as `${HOST}`, every field that got a stand-in (a made-up value). A finding at one of them rests on a guess. */
-  readonly standInFields?: readonly StandInField[]
+  /**
+   * For a placeholder such as `${HOST}`, every field that got a dummy value (a made-up value). A finding at one of them rests on a guess.
+   * The key keeps its former name, because the results of shards are stored.
+   */
+  readonly standInFields?: readonly DummyValueField[]
 }
 
-export interface StandInField {
+export interface DummyValueField {
   readonly path: readonly string[]
   readonly place: Place
   /** If the field is the name of the object, that name with its placeholder. */
   readonly writtenName?: string
 }
 
-/** Records that the field at `path` got a stand-in. `assumptions` has one entry for each placeholder. */
-export function addStandIn(
+/** Records that the field at `path` got a dummy value. `assumptions` has one entry for each placeholder. */
+export function addDummyValue(
   assumptions: Map<string, Assumption>,
   manifest: Manifest,
   path: readonly string[],
@@ -67,7 +70,7 @@ export function addStandIn(
   assumptions.set(assumption.subject, { ...first, standInFields: [...(first.standInFields ?? []), field] })
 }
 
-export const standInFieldsOf = (assumptions: readonly Assumption[]): readonly StandInField[] =>
+export const dummyValueFieldsOf = (assumptions: readonly Assumption[]): readonly DummyValueField[] =>
   assumptions.flatMap(({ standInFields = [] }) => standInFields)
 
-export const isPortStandIn = ({ path }: StandInField): boolean => /(?:^p|P)ort$/.test(path.at(-1) ?? '')
+export const isDummyPort = ({ path }: DummyValueField): boolean => /(?:^p|P)ort$/.test(path.at(-1) ?? '')

@@ -7,8 +7,8 @@ import { notReadyRule } from '../../findings/cluster/not-ready.ts'
 import { invalidManifestRule } from '../../findings/manifests/invalid-manifest.ts'
 import { invalidYamlRule } from '../../findings/manifests/invalid-yaml.ts'
 import { fileText } from '../../load/files/text.ts'
+import { scalarFieldsIn } from '../../load/prepare/dummy-value-guesses.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
-import { scalarFieldsIn } from '../../load/prepare/stand-in-guesses.ts'
 import type { Application } from '../../model/applications/application.ts'
 import type { FileTree } from '../../model/files/file-tree.ts'
 import type { Doubt, Reach } from '../../model/findings/doubt.ts'
@@ -87,7 +87,7 @@ interface ApplicationText {
 
 const lineAt = ({ linesOf }: ApplicationText, { file, line }: Place): string => linesOf(file)[line - 1] ?? ''
 
-/** The source still has the placeholder for which the object has a stand-in. */
+/** The source still has the placeholder for which the object has a dummy value. */
 const writtenAt = (subject: ApplicationText, place: Place): string =>
   lineAt(subject, place)
     .slice(place.column - 1)

@@ -167,7 +167,7 @@ function isSameQuantity(
 }
 
 /** What an absent value is compared as. A mapping or list that is added or removed is listed by its contents, but a list item whole. */
-function standInForAbsent(counterpart: JsonValue | undefined, { path }: ComparedPosition): JsonValue | undefined {
+function substituteForAbsent(counterpart: JsonValue | undefined, { path }: ComparedPosition): JsonValue | undefined {
   const hasContent = (isMap(counterpart) || isList(counterpart)) && Object.keys(counterpart).length > 0
   if (!hasContent || path.endsWith(']')) return undefined
   return isList(counterpart) ? [] : {}
@@ -179,8 +179,8 @@ export function valueDifferences(
   position: ComparedPosition,
 ): readonly Difference[] {
   if (jsonEquals(before, after) || isSameQuantity(before, after, position)) return []
-  const old = before === undefined ? standInForAbsent(after, position) : before
-  const next = after === undefined ? standInForAbsent(before, position) : after
+  const old = before === undefined ? substituteForAbsent(after, position) : before
+  const next = after === undefined ? substituteForAbsent(before, position) : after
   if (isList(old) && isList(next)) return compareLists(old, next, position)
   if (!isMap(old) || !isMap(next)) return [{ path: position.path, before, after }]
   const keys = unique([...Object.keys(old), ...Object.keys(next)])

@@ -40,7 +40,7 @@ test.each([
   ['a warning in a repository of examples', { ...EXAMPLE, others: [] }],
   ['a warning in the folder that the user named', { ...EXAMPLE, input: 'examples' }],
   ['a warning that another application has too', { ...EXAMPLE, others: [anApplication({ findings: [SAME_FINDING] })] }],
-  ['a warning in the stage "test"', { path: 'overlays/test' }],
+  ['a warning in the tier "test"', { path: 'overlays/test' }],
   ['a broken reference in a vendored bundle', { path: 'vendor/web', finding: { rule: 'missing-object' } }],
   ['a warning about a NetworkPolicy', POLICY],
   ['a warning about a NetworkPolicy beside Flannel and Calico', { ...POLICY, others: [FLANNEL], readme: 'Calico' }],

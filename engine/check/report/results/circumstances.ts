@@ -3,7 +3,7 @@
  * that others wrote, or about NetworkPolicies that the network plugin ignores. This changes only how much room a report gives them.
  */
 
-import { isExamplePath } from '../../../links/names/stage.ts'
+import { isExamplePath } from '../../../links/names/tier.ts'
 import { mayBeMeant, unseen } from '../../findings/doubts.ts'
 import { isRecordedState } from '../../load/files/recorded-state.ts'
 import { fileText } from '../../load/files/text.ts'

@@ -17,9 +17,9 @@ test.each<[string, string, string?, string?]>([
   ['staging', 'apps/prod', 'web', 'staging'],
   ['staging', 'charts/web', 'Application argocd/web-staging'],
   ['web', 'apps/products'],
-])('the stage is that of "%s" for %s', (stage, path, name, environment) =>
-  expect(rankOf(path, name, environment)).toBe(rankOf(stage)),
+])('the tier is that of "%s" for %s', (tier, path, name, environment) =>
+  expect(rankOf(path, name, environment)).toBe(rankOf(tier)),
 )
 
-test('production comes before an unknown stage, and that before staging', () =>
+test('production comes before an unknown tier, and that before staging', () =>
   expect(['prod', 'web', 'staging'].map((path) => rankOf(path))).toEqual([0, 1, 2]))

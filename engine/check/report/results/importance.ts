@@ -3,14 +3,14 @@
  * what no tool deploys, and within each, production comes first. Names decide only the order, never a result.
  */
 
-import { STAGES, stageOf } from '../../../links/names/stage.ts'
+import { TIERS, tierOf } from '../../../links/names/tier.ts'
 import type { ApplicationResult, Report } from '../../model/results/report.ts'
 import { type EnvironmentResult, environmentsOf } from './environments.ts'
 
 /** Lower is more important. */
 export function importanceRank(application: ApplicationResult): number {
   const isDeployed = application.deployedBy !== undefined || application.environment !== undefined
-  return (isDeployed ? 0 : STAGES.length) + STAGES.indexOf(stageOf(application))
+  return (isDeployed ? 0 : TIERS.length) + TIERS.indexOf(tierOf(application))
 }
 
 export const byImportance = <One extends ApplicationResult>(applications: readonly One[]): readonly One[] =>

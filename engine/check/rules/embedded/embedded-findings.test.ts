@@ -101,7 +101,7 @@ test.each([
   expect(await places(files)).toEqual([place])
 })
 
-test('the stand-in for a variable of Flux is not an error', async () => {
+test('the dummy value for a variable of Flux is not an error', async () => {
   const kustomization = `apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata: {name: app, namespace: flux-system}

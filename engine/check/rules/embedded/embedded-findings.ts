@@ -25,7 +25,7 @@ interface EmbeddedScope {
   readonly options: ApplicationOptions
 }
 
-/** Undefined if a variable was substituted in the line: its value may be the checker's stand-in, and cause the error. */
+/** Undefined if a variable was substituted in the line: its value may be the checker's dummy value, and cause the error. */
 function errorLocation({ options }: EmbeddedScope, field: StringField, at: Position): FindingLocation | undefined {
   const { place, variables } = placeInValue(options.inputFiles, field, at)
   return variables.length > 0 ? undefined : { place, object: titleOf(field.manifest) }

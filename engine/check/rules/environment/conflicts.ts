@@ -72,7 +72,7 @@ const claimsConflict = (one: ObjectClaim, other: ObjectClaim): boolean =>
   (one.sharingKey === undefined || one.sharingKey !== other.sharingKey)
 
 function addressFindings(objects: readonly ManagedObject[]): readonly ApplicationFinding[] {
-  // Two variables whose values are not known may have got the same stand-in.
+  // Two variables whose values are not known may have got the same dummy value.
   const claims = objects
     .filter(({ application, manifest }) => !hasMadeUpValues(application, manifest))
     .flatMap((object) => addressClaimsOf(object.manifest).map((claim): ObjectClaim => ({ ...object, ...claim })))

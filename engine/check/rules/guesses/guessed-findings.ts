@@ -5,7 +5,7 @@
 import { jsonEquals } from '../../../std/json-value.ts'
 import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
 import { downgradeBlankValueError } from '../../load/helm/chart-defaults.ts'
-import { standInGuesses } from '../../load/prepare/stand-in-guesses.ts'
+import { dummyValueGuesses } from '../../load/prepare/dummy-value-guesses.ts'
 import type { Application } from '../../model/applications/application.ts'
 import { failsToBuild, type Guess } from '../../model/applications/guess.ts'
 import { baseName, parentOf } from '../../model/files/paths.ts'
@@ -69,7 +69,7 @@ const doubtOf = ({ assumption: { subject, message, place }, answer }: Guess): Do
 
 export function downgradeIfGuessed(application: Application, finding: Finding, occursIn: OccursIn): Finding {
   if (finding.severity !== 'error') return finding
-  const guesses = [...(application.guesses ?? []), ...standInGuesses(application)]
+  const guesses = [...(application.guesses ?? []), ...dummyValueGuesses(application)]
   // The error does not rest on a guess whose other reading has the error too, or does not build at all.
   const isCause = ({ mayCause, otherReading, renamesObjects }: Guess): boolean =>
     mayCause?.(finding) === true &&

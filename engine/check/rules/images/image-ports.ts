@@ -11,7 +11,7 @@ import { unique } from '../../../std/lists.ts'
 import { containerConfigOf } from '../../deploy/calls/container-config.ts'
 import { imagePortRule } from '../../findings/cluster/image-port.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { DECRYPTED_STAND_IN, isCiphertext } from '../../load/files/sops.ts'
+import { DECRYPTED_DUMMY_VALUE, isCiphertext } from '../../load/files/sops.ts'
 import { classifyImage } from '../../load/prepare/image-class.ts'
 import type { ClusterSetup } from '../../model/applications/cluster-setup.ts'
 import { answerAbout, type ImageConfiguration, type ImageFacts } from '../../model/applications/image-facts.ts'
@@ -52,7 +52,7 @@ function bulkConfigurationOf(workload: Workload, objects: ManifestIndex): readon
     const decoded = kind === 'Secret' ? stored.map((text) => textOfBase64(text)) : stored
     return [...decoded, ...Object.values(object.stringData ?? {}).map(String)]
   })
-  return texts.some((text) => text === DECRYPTED_STAND_IN || isCiphertext(text)) ? undefined : texts
+  return texts.some((text) => text === DECRYPTED_DUMMY_VALUE || isCiphertext(text)) ? undefined : texts
 }
 
 /** Every number that may be a port of the Pod. Undefined if a part of its configuration is not known. */

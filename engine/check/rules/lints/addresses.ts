@@ -37,12 +37,12 @@ import type { Assumption } from '../../model/objects/assumption.ts'
 import { indexManifests, type ManifestIndex } from '../../model/objects/inventory.ts'
 import { hasGuessedPorts } from './image-knowledge.ts'
 import { isServiceCertainlyMissing, mayServiceExistElsewhere } from './input/cluster-index.ts'
+import { isDummyValue } from './input/dummy-values.ts'
 import type { IndexedLintInput } from './input/indexed-input.ts'
 import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.ts'
 import { applicationManifestsOf } from './input/lint-input.ts'
 import { podsOwnedBy } from './input/pods.ts'
 import { workloadOf } from './input/received.ts'
-import { isStandIn } from './input/stand-ins.ts'
 import {
   contradictsService,
   isDefinite,
@@ -132,7 +132,7 @@ export const assumedServices = (lintInput: IndexedLintInput): readonly Pick<Assu
       !target ||
       target.isMalformed ||
       isUnlisted(lintInput, target) ||
-      isStandIn(lintInput, configValue.manifest, configValue.path)
+      isDummyValue(lintInput, configValue.manifest, configValue.path)
     )
       return []
     const subject = isSecret ? `the Service in ${configValue.subject}` : targetTitle(target)

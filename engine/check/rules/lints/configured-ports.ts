@@ -6,7 +6,7 @@ import { type ContainerConfigValue, containerConfigOf } from '../../deploy/calls
 import { unseen } from '../../findings/doubts.ts'
 import { joinNames } from '../../findings/wording.ts'
 import { referencesByNameOf } from '../../load/references/edges.ts'
-import { isPortStandIn } from '../../model/objects/assumption.ts'
+import { isDummyPort } from '../../model/objects/assumption.ts'
 import type { ManifestIndex } from '../../model/objects/inventory.ts'
 import { hasUnmodelledImage } from './image-knowledge.ts'
 import type { LintContext, LintResult, Lints } from './input/lint.ts'
@@ -57,7 +57,7 @@ function unusedConfiguredPort(pod: Pod, { lintInput, manifest }: LintContext): L
   const [container, ...sidecars] = pod.spec.containers
   const services = lintInput.servicesOf(pod)
   if (!container || sidecars.length > 0 || services.length === 0) return undefined
-  if (lintInput.standInFields?.some(isPortStandIn)) return undefined
+  if (lintInput.standInFields?.some(isDummyPort)) return undefined
   const { inventory, inApplication } = lookupsOf(lintInput)
   const workload = inApplication.workloadOf(manifest)
   const placed = workload && containersOf(workload).find((one) => one.container.name === container.name)

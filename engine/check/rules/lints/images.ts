@@ -25,7 +25,7 @@ export const IMAGES: Lints = {
     why: 'Pods that start later may run a different version, and a rollback does not restore the old one.',
     fix: 'Pin a version or a digest.',
     field: 'image',
-    holdsWithStandIn: true,
+    holdsWithDummyValue: true,
     isAdvice: true,
     check: mutableTag,
   },

@@ -12,9 +12,9 @@ import type { ClusterQueries } from '../../load/references/cluster-queries.ts'
 import { edgesOf } from '../../load/references/edges.ts'
 import { lookupIn } from '../../load/references/lookup.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
+import { hasDummyValue } from './input/dummy-values.ts'
 import type { LintContext, LintProblem } from './input/lint.ts'
 import type { LintInput } from './input/lint-input.ts'
-import { hasStandIn } from './input/stand-ins.ts'
 
 export const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as const
 
@@ -77,7 +77,7 @@ interface Revisions {
 /** Both revisions of a workload, if they are known to run the same images. */
 function revisionsOf(lintInput: LintInput, manifest: Manifest): Revisions | undefined {
   const { changedObjects } = lintInput
-  if (!changedObjects || hasStandIn(lintInput, manifest, ['spec'])) return undefined
+  if (!changedObjects || hasDummyValue(lintInput, manifest, ['spec'])) return undefined
   const before = portFactsOf(changedObjects.before, formerVersionOf(changedObjects, manifest))
   const after = portFactsOf(changedObjects.after, manifest)
   const imagesOf = ({ containers }: PortFacts) => containers.map(({ image }) => image)
@@ -151,7 +151,7 @@ export function movedProbePort(
 
 export function movedTargetPort(current: ServicePort, { lintInput, manifest }: LintContext): LintProblem | undefined {
   const { changedObjects } = lintInput
-  if (!changedObjects || hasStandIn(lintInput, manifest, ['spec'])) return undefined
+  if (!changedObjects || hasDummyValue(lintInput, manifest, ['spec'])) return undefined
   const formerPorts = portsOfService(formerVersionOf(changedObjects, manifest))
   const former =
     formerPorts.find(({ port }) => port === current.port) ?? formerPorts.find(({ name }) => name === current.name)

@@ -21,9 +21,9 @@ import { placeText } from '../../model/findings/finding.ts'
 import { isBuiltIn, namespaceOf, titleOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { clusterInventoriesOf } from './input/cluster-index.ts'
+import { hasDummyValue } from './input/dummy-values.ts'
 import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.ts'
 import type { LintInput } from './input/lint-input.ts'
-import { hasStandIn } from './input/stand-ins.ts'
 import { isReplacedLater } from './references/missing-targets.ts'
 import { lookupsOf } from './references/view.ts'
 
@@ -32,11 +32,11 @@ const covers = (name: string, host: string): boolean =>
 
 const listOf = (hosts: readonly string[]): string => joinNames(hosts.map(quote))
 
-/** Two different variables may stand for the same host, but get different stand-ins. */
+/** Two different variables may stand for the same host, but get different dummy values. */
 function hasMadeUpHosts(manifest: Manifest, lintInput: LintInput): boolean {
   const ruleHosts = jsonListAt(manifest.object, 'spec', 'rules').map((_, index) => ['rules', index, 'host'])
   const fields = [['tls'], ['routes'], ['dnsNames'], ...ruleHosts]
-  return fields.some((field) => hasStandIn(lintInput, manifest, ['spec', ...field]))
+  return fields.some((field) => hasDummyValue(lintInput, manifest, ['spec', ...field]))
 }
 
 /** The Certificates of the manifests that write a Secret. */

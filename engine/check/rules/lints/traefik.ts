@@ -14,9 +14,9 @@ import { isBuiltIn, kindOf, nameOf, namespaceOf } from '../../model/objects/iden
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { annotationText } from '../../model/objects/metadata.ts'
 import { clusterInventoriesOf, objectFromManifests } from './input/cluster-index.ts'
+import { hasDummyValue } from './input/dummy-values.ts'
 import type { LintContext, LintProblem, LintResult, Lints } from './input/lint.ts'
 import type { LintInput } from './input/lint-input.ts'
-import { hasStandIn } from './input/stand-ins.ts'
 import { missingBackends } from './references/checks.ts'
 import { isReplacedLater, notInInput, referenceCheck } from './references/missing-targets.ts'
 import { hasKnownNamespace, lookupsOf } from './references/view.ts'
@@ -64,7 +64,7 @@ const impactOfMissing = (name: string, unused: readonly Manifest[]): 'error' | '
 function annotatedMiddlewares(manifest: Manifest, { lintInput }: LintContext): readonly LintProblem[] {
   const path = ['metadata', 'annotations', MIDDLEWARES]
   if (listed(manifest).length === 0 || lintInput.hasUnreadInput) return []
-  if (hasStandIn(lintInput, manifest, path)) return []
+  if (hasDummyValue(lintInput, manifest, path)) return []
   const { manifests } = lookupsOf(lintInput).inventory
   const unused = unusedMiddlewares(manifests)
   const middlewares = manifests.filter(isMiddleware)
@@ -139,7 +139,7 @@ export const TRAEFIK: Lints = {
     why: 'The setting, such as a sticky cookie or the scheme of the backend, does not take effect.',
     fix: 'Move the annotations that begin with "service." to the Service.',
     field: 'metadata.annotations',
-    holdsWithStandIn: true,
+    holdsWithDummyValue: true,
     check: misplacedAnnotations,
   },
 }

@@ -31,7 +31,7 @@ test.each([
     ],
   ],
   ['tls-host-mismatch', (value) => [ingress({ host: 'shop.example', tls: [{ hosts: [value] }] })]],
-])('%s judges a written value, and not the stand-in for a variable', async (rule, objectsWith) => {
+])('%s judges a written value, and not the dummy value for a variable', async (rule, objectsWith) => {
   expect(await rulesOf(deployed(...objectsWith('office')))).toContain(rule)
   expect(await rulesOf(deployed(...objectsWith(`\${OFFICE}`)))).not.toContain(rule)
 })

@@ -2,7 +2,7 @@
 
 import { code, named } from '../../text/cause-text.ts'
 import type { CauseDefinitions, Of } from '../definition.ts'
-import { observed } from './observed.ts'
+import { observation } from './observation.ts'
 
 export type ServiceObservationCause =
   | Of<'observed-pod-without-port', { workload: { kind: string; name: string }; port: number }>
@@ -12,7 +12,7 @@ export type ServiceObservationCause =
   | Of<'observed-wrong-service-name', { serviceName: string; exists: boolean; headless: string }>
 
 export const SERVICE_OBSERVATION_CAUSES: CauseDefinitions<ServiceObservationCause> = {
-  'observed-no-external-address': observed('networking/services', ({ it }, { nodePort }) =>
+  'observed-no-external-address': observation('networking/services', ({ it }, { nodePort }) =>
     nodePort
       ? {
           en: [
@@ -35,7 +35,7 @@ export const SERVICE_OBSERVATION_CAUSES: CauseDefinitions<ServiceObservationCaus
           ],
         },
   ),
-  'observed-headless': observed('networking/dns', ({ it }) => ({
+  'observed-headless': observation('networking/dns', ({ it }) => ({
     en: [
       `${it} is headless: it has no cluster IP, and its name resolves to the addresses of its endpoints.`,
       'For one stable address, create it again without `clusterIP: None`.',
@@ -45,7 +45,7 @@ export const SERVICE_OBSERVATION_CAUSES: CauseDefinitions<ServiceObservationCaus
       '如果需要一个固定地址，去掉 `clusterIP: None` 后重新创建。',
     ],
   })),
-  'observed-pod-without-port': observed('networking/services', ({ it }, { workload, port }) => ({
+  'observed-pod-without-port': observation('networking/services', ({ it }, { workload, port }) => ({
     en: [
       `${it} also selects ${named(workload)}, which does not declare its target port ${code(port)}. Unless its program listens there, some connections fail.`,
       'Add a label to the selector that only the intended Pods have.',
@@ -55,7 +55,7 @@ export const SERVICE_OBSERVATION_CAUSES: CauseDefinitions<ServiceObservationCaus
       '请在选择算符中加入只有目标 Pod 才有的标签。',
     ],
   })),
-  'observed-wrong-service-name': observed('workloads/statefulsets', ({ it }, { serviceName, exists, headless }) => ({
+  'observed-wrong-service-name': observation('workloads/statefulsets', ({ it }, { serviceName, exists, headless }) => ({
     en: [
       `The \`serviceName\` of ${it} names Service ${code(serviceName)}, which ${exists ? 'is not headless' : 'does not exist'}. The headless Service ${code(headless)} selects its Pods, but does not give them DNS names after their Pod names.`,
       `If the Pods need such names, set \`serviceName\` to ${code(headless)}. This field cannot be changed, so the StatefulSet and its Pods must be created again.`,

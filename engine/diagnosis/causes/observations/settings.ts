@@ -7,7 +7,7 @@ import { code, fullCode, named } from '../../text/cause-text.ts'
 import { nearEn, nearZh } from '../../text/near-object.ts'
 import { didYouMean, didYouMeanZh } from '../../text/places.ts'
 import type { CauseDefinitions, Of } from '../definition.ts'
-import { observed } from './observed.ts'
+import { observation } from './observation.ts'
 import { SETTING_MISTAKES, type SettingMistake } from './setting-mistakes.ts'
 
 interface InContainer {
@@ -57,7 +57,7 @@ const REPLACE_EN = 'Replace the Pods, for example with `kubectl rollout restart`
 const REPLACE_ZH = '替换这些 Pod，例如使用 `kubectl rollout restart`。'
 
 export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCause> = {
-  'observed-empty-log': observed('troubleshooting/usage-logs-signals', ({ it }) => ({
+  'observed-empty-log': observation('troubleshooting/usage-logs-signals', ({ it }) => ({
     en: [
       `The log of ${it} was empty, because the container had written nothing to standard output or standard error.`,
       'If the program writes its log to a file, read that with `kubectl exec`, or let it write to `/dev/stdout`.',
@@ -67,7 +67,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       '如果程序把日志写入文件，用 `kubectl exec` 读取，或让它写入 `/dev/stdout`。',
     ],
   })),
-  'observed-file-outdated': observed(CONFIGURATION, ({ it }, { container, path, source }) => ({
+  'observed-file-outdated': observation(CONFIGURATION, ({ it }, { container, path, source }) => ({
     en: [
       `Container ${code(container)} of ${it} still has the old ${code(path)}, because a file that is mounted with \`subPath\` does not follow changes of ${named(source)}.`,
       `${REPLACE_EN} To get updates without that, mount the whole volume as a directory.`,
@@ -77,7 +77,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       `${REPLACE_ZH}要自动获得更新，把整个卷挂载为目录。`,
     ],
   })),
-  'observed-file-changed': observed(CONFIGURATION, ({ it }, { container, path, source }) => ({
+  'observed-file-changed': observation(CONFIGURATION, ({ it }, { container, path, source }) => ({
     en: [
       `${named(source)} has changed since container ${code(container)} of ${it} started: the kubelet updates files such as ${code(path)} within a minute or two, but many programs read them only when they start.`,
       `Wait, and let the program reload its files. Or: ${REPLACE_EN}`,
@@ -87,7 +87,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       `稍等，然后让程序重新加载文件；或者${REPLACE_ZH}`,
     ],
   })),
-  'observed-variable-added': observed(CONFIGURATION, ({ it }, { container, variable, source }) => ({
+  'observed-variable-added': observation(CONFIGURATION, ({ it }, { container, variable, source }) => ({
     en: [
       `Container ${code(container)} of ${it} lacks the variable ${code(variable)}, because ${named(source)} got that key after the container started.`,
       REPLACE_EN,
@@ -97,7 +97,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       REPLACE_ZH,
     ],
   })),
-  'observed-final-newline': observed(CONFIGURATION, ({ it }, { container, variable, key }) => ({
+  'observed-final-newline': observation(CONFIGURATION, ({ it }, { container, variable, key }) => ({
     en: [
       `The value of ${code(key)} in ${it} ends with a newline, which is part of ${code(variable)} in container ${code(container)}.`,
       'Encode the value with `echo -n VALUE | base64`, or write it under `stringData`, and then replace the Pods. A database on a persistent volume keeps its first password.',
@@ -107,7 +107,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       '用 `echo -n VALUE | base64` 编码，或把值写在 `stringData` 下，然后替换这些 Pod。持久卷上的数据库会保留最初的密码。',
     ],
   })),
-  'observed-not-expanded': observed(CONFIGURATION, ({ it }, { container, written, variable }) => ({
+  'observed-not-expanded': observation(CONFIGURATION, ({ it }, { container, written, variable }) => ({
     en: [
       `Container ${code(container)} of ${it} gets the literal text ${code(written)}, because Kubernetes expands only the form \`$(NAME)\`.`,
       `If ${code(variable)} is defined earlier in \`env\` or by \`envFrom\`, write ${code(`$(${variable})`)}. A variable of the image, such as \`PATH\`, is never expanded: write out its value.`,
@@ -118,7 +118,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
     ],
   })),
   'observed-forward-reference': {
-    ...observed('configuration/configmaps-and-secrets', ({ it }, { container, variable, later }) => ({
+    ...observation('configuration/configmaps-and-secrets', ({ it }, { container, variable, later }) => ({
       en: [
         `The variable ${code(variable)} of container ${code(container)} in ${it} keeps the text ${code(`$(${later})`)}, because ${code(later)} comes after it in \`env\`.`,
         `Move ${code(later)} before ${code(variable)}.`,
@@ -138,7 +138,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       return setToEach(problem, [reordered], path)
     },
   },
-  'observed-undefined-reference': observed(CONFIGURATION, ({ it }, { container, variable, missing, similar }) => ({
+  'observed-undefined-reference': observation(CONFIGURATION, ({ it }, { container, variable, missing, similar }) => ({
     en: [
       `${variable ? `The variable ${code(variable)}` : 'A command'} of container ${code(container)} in ${it} keeps the text ${code(`$(${missing})`)}, because \`env\` does not define ${code(missing)} before it.${didYouMean(similar)}`,
       `Correct the name, or define ${code(missing)} first. Kubernetes does not know the variables of the image.`,
@@ -148,7 +148,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       `请改正名称，或先定义 ${code(missing)}。Kubernetes 并不知道镜像中的变量。`,
     ],
   })),
-  'observed-stray-characters': observed(CONFIGURATION, ({ it }, { container, variable, stray }) => ({
+  'observed-stray-characters': observation(CONFIGURATION, ({ it }, { container, variable, stray }) => ({
     en: [
       `The value that container ${code(container)} gets for ${code(variable)} from ${it} has ${stray === 'quotes' ? 'quotation marks around it' : 'white space at its start or its end'}, which the program takes as part of the value.`,
       'Remove those characters from the value, and then replace the Pods.',
@@ -158,7 +158,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       '请从值中去掉这些字符，然后替换 Pod。',
     ],
   })),
-  'observed-broken-link': observed(
+  'observed-broken-link': observation(
     'troubleshooting/broken-workloads',
     ({ it }, { target, missing, similar, near, isOptional }) => ({
       en: [
@@ -179,10 +179,10 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       ],
     }),
   ),
-  'observed-mistake': observed('troubleshooting/broken-workloads', (names, { mistake, written, other = '' }) =>
+  'observed-mistake': observation('troubleshooting/broken-workloads', (names, { mistake, written, other = '' }) =>
     SETTING_MISTAKES[mistake]({ ...names, written: code(written), other: code(other) }),
   ),
-  'observed-log-line': observed('pods/probes', ({ it }, { container, line }) => ({
+  'observed-log-line': observation('pods/probes', ({ it }, { container, line }) => ({
     en: [
       `Container ${code(container)} of ${it} has logged ${code(line)}.`,
       'If this line tells why the program is not healthy, solve that before you change the probe.',
@@ -192,7 +192,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       '如果这一行说明了程序不健康的原因，请先解决它，再考虑修改探针。',
     ],
   })),
-  'observed-template-unchanged': observed('workloads/rollouts', ({ it, kubectl }) => ({
+  'observed-template-unchanged': observation('workloads/rollouts', ({ it, kubectl }) => ({
     en: [
       `The manifest of ${it} has not changed, so no rollout starts. Kubernetes does not notice a new image behind the same tag.`,
       `Give each build a tag of its own. With \`imagePullPolicy: Always\`, ${kubectl('rollout restart')} also pulls the image again.`,
@@ -202,7 +202,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       `请给每次构建使用单独的标签。设置了 \`imagePullPolicy: Always\` 时，${kubectl('rollout restart')} 也会重新拉取镜像。`,
     ],
   })),
-  'observed-live-differs': observed('api/apply', ({ it, kubectl }, { path, difference, isExtra }) => ({
+  'observed-live-differs': observation('api/apply', ({ it, kubectl }, { path, difference, isExtra }) => ({
     en: isExtra
       ? [
           `The live ${it} has ${code(difference)}, which ${code(path)} lacks. \`kubectl apply\` removes only what an earlier apply has set.`,
@@ -222,7 +222,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
           `要保留这项修改，请把它写入文件。要撤销它，请运行 ${fullCode(`kubectl apply -f ${pathArgument(path)}`)}。`,
         ],
   })),
-  'observed-not-applied': observed('api/apply', ({ it }, { path, difference }) => ({
+  'observed-not-applied': observation('api/apply', ({ it }, { path, difference }) => ({
     en: [
       `${code(path)} differs in ${code(difference)} from what was last applied to ${it}, and editing a file does not change the cluster.`,
       `If the file is what you want, run ${fullCode(`kubectl apply -f ${pathArgument(path)}`)}.`,

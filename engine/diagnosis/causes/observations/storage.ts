@@ -2,7 +2,7 @@
 
 import { code } from '../../text/cause-text.ts'
 import type { CauseDefinitions, Of } from '../definition.ts'
-import { observed } from './observed.ts'
+import { observation } from './observation.ts'
 
 export type StorageObservationCause =
   | Of<'observed-host-path', { path: string }>
@@ -15,7 +15,7 @@ export type StorageObservationCause =
 
 export const STORAGE_OBSERVATION_CAUSES: CauseDefinitions<StorageObservationCause> = {
   'observed-claim-awaits-pod': {
-    ...observed('storage/classes-and-recovery', ({ it }, { storageClass }) => ({
+    ...observation('storage/classes-and-recovery', ({ it }, { storageClass }) => ({
       en: [
         `${it} stays Pending until a Pod uses it, because StorageClass ${code(storageClass)} has the binding mode \`WaitForFirstConsumer\`.`,
         'Create a Pod that names the claim under `volumes`. The claim is bound when that Pod is scheduled.',
@@ -27,7 +27,7 @@ export const STORAGE_OBSERVATION_CAUSES: CauseDefinitions<StorageObservationCaus
     })),
     remark: { reason: 'surprising' },
   },
-  'observed-default-class-skips-volume': observed(
+  'observed-default-class-skips-volume': observation(
     'storage/classes-and-recovery',
     ({ it }, { storageClass, volume }) => ({
       en: [
@@ -40,7 +40,7 @@ export const STORAGE_OBSERVATION_CAUSES: CauseDefinitions<StorageObservationCaus
       ],
     }),
   ),
-  'observed-volume-released': observed('storage/volumes-and-claims', ({ it, kubectl }) => {
+  'observed-volume-released': observation('storage/volumes-and-claims', ({ it, kubectl }) => {
     const patch = kubectl('patch', `-p '{"spec":{"claimRef":null}}'`)
     return {
       en: [
@@ -53,7 +53,7 @@ export const STORAGE_OBSERVATION_CAUSES: CauseDefinitions<StorageObservationCaus
       ],
     }
   }),
-  'observed-mount-hides-file': observed('storage/volumes', ({ it }, { volume, mountPath, path }) => ({
+  'observed-mount-hides-file': observation('storage/volumes', ({ it }, { volume, mountPath, path }) => ({
     en: [
       `${it} mounts the emptyDir volume ${code(volume)} at ${code(mountPath)}, which hides the files that the image has there. The program does not find ${code(path)}.`,
       'If the file comes from the image, mount the volume at another path, or let an init container copy the files into the volume.',
@@ -63,7 +63,7 @@ export const STORAGE_OBSERVATION_CAUSES: CauseDefinitions<StorageObservationCaus
       '如果该文件来自镜像，请把卷挂载到其他路径，或用 Init 容器把文件复制到卷中。',
     ],
   })),
-  'observed-claim-shared-in-rollout': observed('workloads/rollouts', ({ it }, { claim, pod }) => ({
+  'observed-claim-shared-in-rollout': observation('workloads/rollouts', ({ it }, { claim, pod }) => ({
     en: [
       `The older Pod ${code(pod)} of ${it} still runs with the same PersistentVolumeClaim ${code(claim)}. If the program locks its data, the new Pod cannot start, and the rolling update does not stop the old one.`,
       'If only one Pod may use the data, set `strategy.type: Recreate` and remove `strategy.rollingUpdate`. Each update then causes a short outage. Do not delete a lock that the old Pod holds.',
@@ -73,7 +73,7 @@ export const STORAGE_OBSERVATION_CAUSES: CauseDefinitions<StorageObservationCaus
       '如果数据只能由一个 Pod 使用，请设置 `strategy.type: Recreate` 并去掉 `strategy.rollingUpdate`。此后每次更新都会短暂中断服务。不要删除旧 Pod 持有的锁。',
     ],
   })),
-  'observed-host-path': observed('storage/volumes', ({ it }, { path }) => ({
+  'observed-host-path': observation('storage/volumes', ({ it }, { path }) => ({
     en: [
       `${it} uses the hostPath ${code(path)}, which is a separate directory on each node, so a Pod on another node finds other files.`,
       'Keep the Pods on one node with a `nodeSelector`, or use a volume that a StorageClass provides.',
@@ -83,7 +83,7 @@ export const STORAGE_OBSERVATION_CAUSES: CauseDefinitions<StorageObservationCaus
       '请用 `nodeSelector` 把 Pod 固定在一个节点上，或使用 StorageClass 提供的卷。',
     ],
   })),
-  'observed-volume-not-mounted': observed('storage/volumes', ({ it }, { volume }) => ({
+  'observed-volume-not-mounted': observation('storage/volumes', ({ it }, { volume }) => ({
     en: [
       `${it} has the volume ${code(volume)}, but no container mounts it, so no container sees its files.`,
       'Add the volume to the `volumeMounts` of the container.',

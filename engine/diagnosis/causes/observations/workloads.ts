@@ -2,7 +2,7 @@
 
 import { code, type Language } from '../../text/cause-text.ts'
 import type { CauseDefinitions, Of } from '../definition.ts'
-import { observed, type Sentences } from './observed.ts'
+import { observation, type Sentences } from './observation.ts'
 
 /** The schedules that can be said in a few words. */
 export type Recurrence =
@@ -97,7 +97,7 @@ const RESUME = `-p '{"spec":{"suspend":false}}'`
 
 export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCause> = {
   'observed-zero-replicas': {
-    ...observed('workloads/deployments', ({ it, kubectl }) => ({
+    ...observation('workloads/deployments', ({ it, kubectl }) => ({
       en: [
         `${it} runs no Pod, because its \`replicas\` is 0.`,
         `To start one, run ${kubectl('scale', '--replicas=1')}.`,
@@ -110,14 +110,14 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     remark: { reason: 'surprising' },
   },
   'observed-suspended': {
-    ...observed(JOBS, ({ it, kubectl }) => ({
+    ...observation(JOBS, ({ it, kubectl }) => ({
       en: [`${it} is suspended, so it starts nothing.`, `To resume it, run ${kubectl('patch', RESUME)}.`],
       'zh-cn': [`${it} 已挂起，所以不会启动任何任务。`, `要恢复它，运行 ${kubectl('patch', RESUME)}。`],
     })),
     remark: { reason: 'surprising' },
   },
   'observed-paused': {
-    ...observed('workloads/rollouts', ({ it, kubectl }) => ({
+    ...observation('workloads/rollouts', ({ it, kubectl }) => ({
       en: [
         `${it} is paused, so a change of its Pod template starts no rollout.`,
         `To continue, run ${kubectl('rollout resume')}.`,
@@ -126,7 +126,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     })),
     remark: { reason: 'surprising' },
   },
-  'observed-completed': observed(JOBS, ({ it }) => ({
+  'observed-completed': observation(JOBS, ({ it }) => ({
     en: [
       `${it} has completed: its command ended with exit code 0, so it is not ready and does not run again.`,
       'Read its output with `kubectl logs`. To run it again, delete it and create it again. To keep a Pod running, give it a command that does not end.',
@@ -137,7 +137,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     ],
   })),
   'observed-cordoned': {
-    ...observed('scheduling/priority-and-disruption', ({ it }) => ({
+    ...observation('scheduling/priority-and-disruption', ({ it }) => ({
       en: [
         `${it} is cordoned (\`SchedulingDisabled\`), so the scheduler places new Pods elsewhere.`,
         'To use it again, run `kubectl uncordon` with its name.',
@@ -149,7 +149,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     })),
     remark: { reason: 'surprising' },
   },
-  'observed-replacement-pod': observed('workloads/deployments', ({ it, kubectl }, { pod }) => ({
+  'observed-replacement-pod': observation('workloads/deployments', ({ it, kubectl }, { pod }) => ({
     en: [
       `Pod ${code(pod)} is new: ${it} creates a Pod whenever it has too few, as after one is deleted.`,
       `To remove its Pods for good, run ${kubectl('delete')}.`,
@@ -159,7 +159,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
       `要彻底删除它的 Pod，运行 ${kubectl('delete')}。`,
     ],
   })),
-  'observed-schedule': observed(JOBS, ({ it }, { schedule, recurrence, next, now }) => ({
+  'observed-schedule': observation(JOBS, ({ it }, { schedule, recurrence, next, now }) => ({
     en: [
       `${it} runs ${recurrenceText(recurrence).en} (${code(schedule)}); its next run is at ${next}, and it is ${now} now.`,
       'For other times, change `spec.schedule`. Its fields are minute, hour, day of month, month and day of week: `* * * * *` is every minute, and `*/5 * * * *` every five.',
@@ -170,7 +170,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     ],
   })),
   'observed-update-held': {
-    ...observed('workloads/statefulsets', ({ it }, { outdated, partition }) => ({
+    ...observation('workloads/statefulsets', ({ it }, { outdated, partition }) => ({
       en: [
         `${it} keeps ${outdated} of its Pods on an earlier template, because ${partition ? `\`partition: ${partition}\` updates only the Pods from that ordinal on` : 'the update strategy `OnDelete` replaces a Pod only when it is deleted'}.`,
         partition
@@ -185,7 +185,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     remark: { reason: 'surprising' },
   },
   'observed-node-skipped': {
-    ...observed('workloads/daemonsets-and-static-pods', ({ it }, { node, taint }) => ({
+    ...observation('workloads/daemonsets-and-static-pods', ({ it }, { node, taint }) => ({
       en: [
         `${it} starts no Pod on node ${code(node)}, because it does not tolerate the taint ${code(taint)}.`,
         'If it should run there, add a toleration for that taint to its Pod template.',
@@ -198,7 +198,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     // Most DaemonSets are meant to leave out the control plane.
     remark: { reason: 'surprising', appliesTo: (cause) => !cause.taint.startsWith('node-role.kubernetes.io/') },
   },
-  'observed-autoscaled': observed('scheduling/autoscaling', ({ it }, { autoscaler, min, max }) => ({
+  'observed-autoscaled': observation('scheduling/autoscaling', ({ it }, { autoscaler, min, max }) => ({
     en: [
       `HorizontalPodAutoscaler ${code(autoscaler)} sets the replicas of ${it} to between ${min} and ${max}, and overrides what \`kubectl scale\` or a manifest sets.`,
       'Change `minReplicas` and `maxReplicas` of the autoscaler instead. Leave `replicas` out of the manifest, because each apply resets it.',
@@ -209,14 +209,14 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     ],
   })),
   'observed-autoscaler-limited': {
-    ...observed('scheduling/autoscaling', ({ it }, { reason }) => AUTOSCALER_LIMITS[reason](it)),
+    ...observation('scheduling/autoscaling', ({ it }, { reason }) => AUTOSCALER_LIMITS[reason](it)),
     remark: {
       reason: 'surprising',
       appliesTo: (cause) => ['TooManyReplicas', 'ScalingDisabled'].includes(cause.reason),
     },
   },
   'observed-runs-overlap': {
-    ...observed('workloads/jobs-and-cronjobs', ({ it }, { policy }) => ({
+    ...observation('workloads/jobs-and-cronjobs', ({ it }, { policy }) => ({
       en: [
         `A Job of ${it} was still active when the next one was due, and \`concurrencyPolicy: ${policy}\` then ${policy === 'Forbid' ? 'starts no new Job' : 'deletes the active Job'}.`,
         'Make the Job end sooner, or schedule it less often. `activeDeadlineSeconds` in the Job template ends a Job that hangs.',
@@ -228,7 +228,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
     })),
     remark: { reason: 'surprising' },
   },
-  'observed-ordered-start': observed('workloads/statefulsets', ({ it }, { pod, missing }) => ({
+  'observed-ordered-start': observation('workloads/statefulsets', ({ it }, { pod, missing }) => ({
     en: [
       `${it} does not create ${missing} of its Pods until Pod ${code(pod)} is ready, because its \`podManagementPolicy\` is \`OrderedReady\`. If that Pod needs the others to become ready, as for a quorum, it waits forever.`,
       'If the Pods need each other, set `podManagementPolicy: Parallel`. This field cannot be changed, so delete the StatefulSet with `--cascade=orphan` and create it again.',
@@ -238,7 +238,7 @@ export const WORKLOAD_OBSERVATION_CAUSES: CauseDefinitions<WorkloadObservationCa
       '如果这些 Pod 相互依赖，请设置 `podManagementPolicy: Parallel`。该字段无法修改，请用 `--cascade=orphan` 删除 StatefulSet 后重新创建。',
     ],
   })),
-  'observed-budgets-overlap': observed('scheduling/priority-and-disruption', ({ it }, { pod, other }) => ({
+  'observed-budgets-overlap': observation('scheduling/priority-and-disruption', ({ it }, { pod, other }) => ({
     en: [
       `${it} and PodDisruptionBudget ${code(other)} both select Pod ${code(pod)}. The API server refuses to evict a Pod that has more than one budget, so its node cannot be drained.`,
       'Delete one of the budgets, or change their selectors so that each Pod has only one.',

@@ -8,7 +8,7 @@ import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { likely } from '../words/causes.ts'
-import { diagnosedCause, observedCause } from '../words/diagnosed.ts'
+import { diagnosedCause, observationCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads } from '../words/pods.ts'
 import { paragraph, say } from '../words/sentences.ts'
@@ -125,7 +125,8 @@ const ofSymptom: Group = ({ past, breach, spread }) => {
   const surplus = breach.type === 'surplus' ? surplusCause(past, breach) : undefined
   if (surplus || !breach.objects.some(({ kind }) => kind === 'Node')) return surplus
   return (
-    blockedDrainCause(past) ?? likely(observedCause(past.world, past.workloads) ?? unevenPlacementCause(past, breach))
+    blockedDrainCause(past) ??
+    likely(observationCause(past.world, past.workloads) ?? unevenPlacementCause(past, breach))
   )
 }
 
@@ -138,7 +139,9 @@ const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
   likely(dependencyCause(past, breach, hasDeadline))
 
 const heldBackCause = (past: Past): RunCause | undefined =>
-  likely(brokenAutoscalerCause(past) ?? observedCause(past.world, [...past.workloads, ...intendedAutoscalersOf(past)]))
+  likely(
+    brokenAutoscalerCause(past) ?? observationCause(past.world, [...past.workloads, ...intendedAutoscalersOf(past)]),
+  )
 
 /** The diagnosis would blame the program for a crash that was injected. The other Pods show whether it also fails by itself. */
 function uninjectedCause(past: Past, breach: Breach): RunCause | undefined {

@@ -110,7 +110,7 @@ const BLOCKING_STATES: readonly RunCause['type'][] = [
   'app-variable-outdated',
 ]
 
-export function observedCause(world: World, objects: readonly KubeObject[]): RunCause | undefined {
+export function observationCause(world: World, objects: readonly KubeObject[]): RunCause | undefined {
   const chain = diagnosisPart()
     .observationsOf(world, referencesTo(objects))
     .find((one) => BLOCKING_STATES.includes(rootOf(one).cause.type))

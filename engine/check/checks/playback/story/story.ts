@@ -36,9 +36,9 @@ import {
 import { type Expectation, START_POINTS } from '../../file/check-file.ts'
 import type { Violation } from '../../run/check-run.ts'
 import { lateReportSentence, leadUpOf } from './events.ts'
-import { observedFacts } from './observed-facts.ts'
 import { gistOf } from './plain-words.ts'
 import { recoveryMoments } from './recovery.ts'
+import { unexplainedFacts } from './unexplained-facts.ts'
 
 export interface RunOutcome extends RunFailure {
   /** The time of the world at which the property held again. */
@@ -193,7 +193,7 @@ function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
   ]
 
   const isUnknown = cause.type === 'unknown'
-  const stated = isUnknown ? observedFacts(past, breach, leadUp) : statedCause(cause)
+  const stated = isUnknown ? unexplainedFacts(past, breach, leadUp) : statedCause(cause)
   const shortCause = cause.gist ? statedCause({ ...cause, sentence: cause.gist }) : !isUnknown && gistOf(stated)
   return {
     moments,

@@ -8,10 +8,10 @@ import type { ReceivedContainer } from '../../../deploy/container/received-conta
 import type { ReceivedText } from '../../../deploy/container/received-text.ts'
 import { locationIn, pathText, titleOf } from '../../../model/objects/identity.ts'
 import type { Manifest } from '../../../model/objects/manifest.ts'
+import { hasDummyValue } from '../input/dummy-values.ts'
 import type { IndexedLintInput } from '../input/indexed-input.ts'
 import type { LintContext, LintProblem, LintResult } from '../input/lint.ts'
 import { receivedByPod } from '../input/received.ts'
-import { hasStandIn } from '../input/stand-ins.ts'
 
 export interface ContainerProblem extends Omit<LintProblem, 'place' | 'path'> {
   /** The text or the field to correct. */
@@ -35,7 +35,7 @@ export function checkContainers(...detectors: readonly Detector[]): (pod: Pod, c
         const context = { lintInput, pod, siblings: containers.filter((other) => other !== received) }
         return detectors
           .flatMap((detect) => detect(received, context))
-          .filter(({ at }) => !hasStandIn(lintInput, at.manifest, at.path))
+          .filter(({ at }) => !hasDummyValue(lintInput, at.manifest, at.path))
           .map((problem) => ({ pod, problem }))
       }),
     )

@@ -37,7 +37,7 @@ export const INGRESS_NGINX: Lints = {
     why: 'The setting has no effect, and no error says so.',
     fix: "Correct the name of the Ingress's annotation, add the second annotation that it needs, or remove it.",
     field: 'metadata.annotations',
-    holdsWithStandIn: true,
+    holdsWithDummyValue: true,
     check: ignoredAnnotations,
   },
   'ingress-annotation-on-service': {
@@ -46,7 +46,7 @@ export const INGRESS_NGINX: Lints = {
     why: 'ingress-nginx reads its annotations only from Ingresses.',
     fix: 'Move the annotation from the Service to the Ingress.',
     field: 'metadata.annotations',
-    holdsWithStandIn: true,
+    holdsWithDummyValue: true,
     check: annotationsOnService,
   },
 }

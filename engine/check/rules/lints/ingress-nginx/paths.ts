@@ -14,9 +14,9 @@ import { getOwn } from '../../../../std/own.ts'
 import { mayBeMeant, unseen } from '../../../findings/doubts.ts'
 import { joinNames, quote } from '../../../findings/wording.ts'
 import { clusterInventoriesOf } from '../input/cluster-index.ts'
+import { hasDummyValue } from '../input/dummy-values.ts'
 import type { LintContext, LintResult } from '../input/lint.ts'
 import type { LintInput } from '../input/lint-input.ts'
-import { hasStandIn } from '../input/stand-ins.ts'
 import { isServedByNginx } from './controller.ts'
 
 const pathList = (paths: readonly IngressPath[]): string =>
@@ -26,7 +26,7 @@ const pathList = (paths: readonly IngressPath[]): string =>
 const PREFIX_OF_MANY_URLS = /\/(?:api|static|assets|media|uploads)(?:\/|$)/
 
 export function lostPaths(ingress: Ingress, { lintInput, manifest }: LintContext): LintResult {
-  const lost = pathsLostInRewrite(ingress, ({ field }) => !hasStandIn(lintInput, manifest, field))
+  const lost = pathsLostInRewrite(ingress, ({ field }) => !hasDummyValue(lintInput, manifest, field))
   if (!lost || !isServedByNginx(ingress, lintInput)) return undefined
   const { paths, missingGroup } = lost
   const path = ['metadata', 'annotations', REWRITE_TARGET]

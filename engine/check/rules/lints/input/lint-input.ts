@@ -9,7 +9,7 @@ import type { ClusterQueries } from '../../../load/references/cluster-queries.ts
 import type { KnownPresence } from '../../../model/applications/cluster-listing.ts'
 import type { Finding } from '../../../model/findings/finding.ts'
 import { type AppliedManifest, originalOf } from '../../../model/objects/applied-manifest.ts'
-import type { StandInField } from '../../../model/objects/assumption.ts'
+import type { DummyValueField } from '../../../model/objects/assumption.ts'
 import type { ManifestIndex } from '../../../model/objects/inventory.ts'
 import type { Manifest } from '../../../model/objects/manifest.ts'
 import type { ObjectQueries } from '../../../model/objects/object-queries.ts'
@@ -33,7 +33,7 @@ export interface LintInput extends KnownPresence {
   /** The objects of `cluster.existing`. They are among the neighbours too. */
   readonly existing?: ManifestIndex
   /** The fields of the manifests whose values are made up. */
-  readonly standInFields?: readonly StandInField[] | undefined
+  readonly standInFields?: readonly DummyValueField[] | undefined
   /** Whether the manifests were rendered from a Helm chart. */
   readonly isRelease?: boolean
   /** A program such as `envsubst` edits the manifests before they are applied. */

@@ -103,8 +103,8 @@ interface LintOf<Kind extends keyof Subjects> {
   readonly fix: string
   /** The field that findings point at, relative to the subject. */
   readonly field: string
-  /** It judges the field's key, or a part of the value that is written out. Any other lint is silent about a field with a stand-in. */
-  readonly holdsWithStandIn?: true
+  /** It judges the field's key, or a part of the value that is written out. Any other lint is silent about a field with a dummy value. */
+  readonly holdsWithDummyValue?: true
   /** The name under which it was released. It is still accepted, and is the value of `lint` in findings. */
   readonly formerName?: string
   /** Off by default, because many deployments have good reasons not to follow it. */

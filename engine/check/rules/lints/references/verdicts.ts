@@ -5,9 +5,9 @@ import { isListedAsAbsent, isOwnSystemObject, proofOfAbsence } from '../../../lo
 import { type AbsenceEvidence, judgeAbsence } from '../../../load/absence/verdict.ts'
 import type { ObjectName } from '../../../model/applications/cluster-listing.ts'
 import type { Manifest } from '../../../model/objects/manifest.ts'
+import { hasDummyValue } from '../input/dummy-values.ts'
 import type { LintProblem } from '../input/lint.ts'
 import type { LintInput } from '../input/lint-input.ts'
-import { hasStandIn } from '../input/stand-ins.ts'
 
 /**
  * Both ends of the link are in the files, and cannot match.
@@ -18,7 +18,7 @@ export const asContradiction = (
   lintInput: LintInput,
   otherEnds: readonly Manifest[] = [],
 ): LintProblem =>
-  otherEnds.some((end) => hasStandIn(lintInput, end, ['spec'])) ? problem : { impact: 'error', ...problem }
+  otherEnds.some((end) => hasDummyValue(lintInput, end, ['spec'])) ? problem : { impact: 'error', ...problem }
 
 /** What the lints know about a missing target, besides the hints that they show. */
 export type ProofOfMistake = Pick<AbsenceEvidence, 'hasSlip' | 'change' | 'isKnownAbsent'>

@@ -1,4 +1,4 @@
-/** Decides which findings may be caused by a stand-in: the value that the checker made up for a placeholder such as `${PORT}`. */
+/** Decides which findings may be caused by a dummy value: the value that the checker made up for a placeholder such as `${PORT}`. */
 import type { JsonValue } from '../../../std/json-value.ts'
 import { pathArgument } from '../../../std/shell-word.ts'
 import { objectNotInInput } from '../../findings/cluster/missing-object.ts'
@@ -6,10 +6,10 @@ import { unknownFieldOf } from '../../findings/manifests/api-errors.ts'
 import type { Application } from '../../model/applications/application.ts'
 import type { Guess } from '../../model/applications/guess.ts'
 import { type Finding, placeText } from '../../model/findings/finding.ts'
-import type { Assumption, StandInField } from '../../model/objects/assumption.ts'
+import type { Assumption, DummyValueField } from '../../model/objects/assumption.ts'
 import { kindOf, titleOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
-import { DECRYPTED_STAND_IN } from '../files/sops.ts'
+import { DECRYPTED_DUMMY_VALUE } from '../files/sops.ts'
 
 export interface ScalarField {
   readonly path: readonly string[]
@@ -25,25 +25,25 @@ export function scalarFieldsIn(value: JsonValue | undefined, path: readonly stri
 const quotes = (message: string, value: string): boolean =>
   message.split(/[\s"',]+/).some((word) => word === value || word.endsWith(`/${value}`))
 
-/** All fields that one `include` or `toYaml` of a chart prints have the same place. A finding there must also quote the stand-in. */
-function isAboutField(manifests: readonly Manifest[], { path, place }: StandInField, finding: Finding): boolean {
+/** All fields that one `include` or `toYaml` of a chart prints have the same place. A finding there must also quote the dummy value. */
+function isAboutField(manifests: readonly Manifest[], { path, place }: DummyValueField, finding: Finding): boolean {
   if (placeText(finding.place) !== placeText(place)) return false
   const manifest = manifests.find((candidate) => titleOf(candidate) === finding.object)
   if (!manifest) return true
   const atPlace = scalarFieldsIn(manifest.object).filter(
     (scalar) => placeText(manifest.placeOf(scalar.path)) === placeText(place),
   )
-  const standIn = atPlace.find((scalar) => scalar.path.join('\0') === path.join('\0'))
-  return atPlace.length <= 1 || (standIn !== undefined && quotes(finding.message, standIn.text))
+  const dummyValue = atPlace.find((scalar) => scalar.path.join('\0') === path.join('\0'))
+  return atPlace.length <= 1 || (dummyValue !== undefined && quotes(finding.message, dummyValue.text))
 }
 
 /** Whether the real name could be that of the missing object: `flags-${ENV}` may be `flags-prod`, but not `db`. */
 function mayBeNameOf(
   manifests: readonly Manifest[],
-  { path, place, writtenName }: StandInField,
+  { path, place, writtenName }: DummyValueField,
   title: string,
 ): boolean {
-  // Only a stand-in for the name of an object has a `writtenName`, which is that name with its placeholder.
+  // Only a dummy value for the name of an object has a `writtenName`, which is that name with its placeholder.
   if (writtenName === undefined) return false
   const name = title.split(/[ /]/).at(-1)!
   // The literal text before and after the placeholder: `flags-` and `.yaml` in `flags-${ENV}.yaml`.
@@ -54,8 +54,8 @@ function mayBeNameOf(
   return isSameKind && name.startsWith(prefix) && name.endsWith(suffix)
 }
 
-function mayCause(manifests: readonly Manifest[], field: StandInField, finding: Finding): boolean {
-  // A stand-in replaces only a value, so it cannot cause an unknown field.
+function mayCause(manifests: readonly Manifest[], field: DummyValueField, finding: Finding): boolean {
+  // A dummy value replaces only a value, so it cannot cause an unknown field.
   if (unknownFieldOf(finding) !== undefined) return false
   const missing = objectNotInInput(finding)
   if (missing !== undefined && mayBeNameOf(manifests, field, missing)) return true
@@ -69,17 +69,17 @@ const quotedValuesIn = (message: string): readonly string[] => message.split('"'
 const quotesEncryptedValue = (assumption: Assumption, { place, message }: Finding): boolean =>
   assumption.type === 'sops-encrypted' &&
   assumption.place?.file === place.file &&
-  quotedValuesIn(message).includes(DECRYPTED_STAND_IN)
+  quotedValuesIn(message).includes(DECRYPTED_DUMMY_VALUE)
 
 export const judgesEncryptedValue = ({ assumptions }: Application, finding: Finding): boolean =>
   assumptions.some((assumption) => quotesEncryptedValue(assumption, finding))
 
-/** A stand-in is never the real value, so `confirm` is no answer. */
+/** A dummy value is never the real value, so `confirm` is no answer. */
 const WITH_REAL_VALUES = {
   command: 'COMMAND | kubefold check -  # COMMAND prints the manifests with their placeholders filled in',
 } as const
 
-export const standInGuesses = ({ manifests, assumptions }: Application): readonly Guess[] =>
+export const dummyValueGuesses = ({ manifests, assumptions }: Application): readonly Guess[] =>
   assumptions.flatMap((assumption): readonly Guess[] => {
     if (assumption.type === 'sops-encrypted') {
       const answer = { command: `sops --decrypt ${pathArgument(assumption.place.file)} | kubefold check -` }

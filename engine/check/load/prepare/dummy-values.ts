@@ -1,5 +1,5 @@
 /**
- * Chooses a stand-in: a value that the API server accepts, for a field that holds a placeholder, such as `${PORT}` or
+ * Chooses a dummy value: a value that the API server accepts, for a field that holds a placeholder, such as `${PORT}` or
  * `__HOST__`, whose real value is unknown. The choice depends on the field's name and type.
  */
 
@@ -115,8 +115,8 @@ function stringFor({ object, path, field, type }: PlaceholderField, name: string
   return (isPath ? '/' : '') + fill(dnsLabel)
 }
 
-/** Returns the stand-in for a field. `name` is the first unresolved placeholder in the field. */
-export function standInValue(placeholderField: PlaceholderField, name: string, fill: Fill): JsonValue {
+/** Returns the dummy value for a field. `name` is the first unresolved placeholder in the field. */
+export function dummyValueFor(placeholderField: PlaceholderField, name: string, fill: Fill): JsonValue {
   const { field, type } = placeholderField
   const literalText = fill(() => '')
   // A custom resource has no known types, so the name of the field decides.

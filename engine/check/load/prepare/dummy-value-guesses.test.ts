@@ -1,14 +1,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the placeholders are test input
 import { expect, test } from 'vitest'
 import { application, manifest } from '../fixtures.ts'
+import { dummyValueGuesses } from './dummy-value-guesses.ts'
 import { prepare } from './prepare.ts'
-import { standInGuesses } from './stand-in-guesses.ts'
 
 const ELSEWHERE = { file: 'other.yaml', line: 1, column: 1 }
-const guessAbout = (...manifests) => standInGuesses(prepare(application('web', manifests), { variables: {} }))[0]
+const guessAbout = (...manifests) => dummyValueGuesses(prepare(application('web', manifests), { variables: {} }))[0]
 const SERVICE = manifest('Service', 'spec: {externalName: $HOST, ports: null}')
 
-test('a stand-in may cause the findings at its field', () => {
+test('a dummy value may cause the findings at its field', () => {
   const { mayCause, assumption } = guessAbout(SERVICE)
   expect(mayCause({ place: assumption.place, object: 'Service default/web', message: '' })).toBe(true)
   expect(mayCause({ place: ELSEWHERE, object: 'Service default/web', message: '' })).toBe(false)
@@ -20,7 +20,7 @@ test.each([
   ['Service default/web', 'invalid hostname', false],
   ['Pod default/web', 'invalid hostname', true],
 ])(
-  'where one template line prints many fields, a finding must quote the stand-in: %s, %s',
+  'where one template line prints many fields, a finding must quote the dummy value: %s, %s',
   (title, message, expected) => {
     expect(
       guessAbout({ ...SERVICE, placeOf: () => ELSEWHERE }).mayCause({ place: ELSEWHERE, object: title, message }),
@@ -42,12 +42,12 @@ test.each([
   expect(mayCause({ rule: 'missing-object', place: ELSEWHERE, cause: { type: 'not-in-input', target } })).toBe(expected)
 })
 
-test('an assumption without a stand-in is no guess', () => {
+test('an assumption without a dummy value is no guess', () => {
   const assumptions = [{ topic: 'objects', subject: 'Secret default/db', message: 'exists' }]
-  expect(standInGuesses({ ...application('web', [SERVICE]), assumptions })).toEqual([])
+  expect(dummyValueGuesses({ ...application('web', [SERVICE]), assumptions })).toEqual([])
 })
 
-test('encryption may cause only the findings in its file that quote its stand-in', () => {
+test('encryption may cause only the findings in its file that quote its dummy value', () => {
   const { mayCause, assumption } = guessAbout(manifest('Secret', 'sops: {}'))
   const findings = [
     { place: assumption.place, message: 'has no key "encrypted"' },

@@ -17,7 +17,7 @@ interface Names {
   readonly kubectl: (verb: string, flags?: string) => string
 }
 
-export function observed<Described extends Cause>(
+export function observation<Described extends Cause>(
   lesson: string,
   write: (names: Names, cause: Described) => Readonly<Record<Language, Sentences>>,
 ): CauseDefinition<Described> {

@@ -11,14 +11,14 @@ const isUnreplaced = (text: string): boolean => /__[A-Z][A-Z\d_]{0,60}__/.test(t
 
 const valueAt = ({ object }: Manifest, field: FieldPath) => jsonAtPath(object, ...field.map(String))
 
-/** Whether the field, or one below it, has a stand-in. */
-export const hasStandIn = ({ standInFields = [] }: LintInput, manifest: Manifest, field: FieldPath): boolean =>
+/** Whether the field, or one below it, has a dummy value. */
+export const hasDummyValue = ({ standInFields = [] }: LintInput, manifest: Manifest, field: FieldPath): boolean =>
   hasString(valueAt(manifest, field), isUnreplaced) ||
   standInFields.some(
     ({ path, place }) =>
       field.every((key, index) => `${key}` === path[index]) && placeText(manifest.placeOf(path)) === placeText(place),
   )
 
-/** Whether the field is a scalar with a stand-in. A structure has other fields, which a lint may judge. */
-export const isStandIn = (lintInput: LintInput, manifest: Manifest, field: FieldPath): boolean =>
-  typeof valueAt(manifest, field) !== 'object' && hasStandIn(lintInput, manifest, field)
+/** Whether the field is a scalar with a dummy value. A structure has other fields, which a lint may judge. */
+export const isDummyValue = (lintInput: LintInput, manifest: Manifest, field: FieldPath): boolean =>
+  typeof valueAt(manifest, field) !== 'object' && hasDummyValue(lintInput, manifest, field)

@@ -42,7 +42,7 @@ function creationSentence(past: Past, objects: readonly KubeObject[]): Sentence 
  * If there are too many objects, it says who created them. Otherwise it repeats the last step or fault, and describes
  * the state that violates the condition.
  */
-export function observedFacts(past: Past, breach: Breach, leadUp: readonly StoryMoment[]): Sentence {
+export function unexplainedFacts(past: Past, breach: Breach, leadUp: readonly StoryMoment[]): Sentence {
   if (breach.type !== 'surplus')
     return paragraph(leadUp.findLast(({ type }) => type !== 'effect')?.sentence, breach.sentence)
   const originOf = (object: KubeObject): string =>

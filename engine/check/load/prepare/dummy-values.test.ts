@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { mapping } from '../fixtures.ts'
-import { standInValue } from './stand-in-values.ts'
+import { dummyValueFor } from './dummy-values.ts'
 
-/** The stand-in for the field at `path`, whose text has the placeholder `$MY_VAR`. */
-function standIn(path, scalar, text = '$MY_VAR', fields = '') {
+/** The dummy value for the field at `path`, whose text has the placeholder `$MY_VAR`. */
+function dummyValue(path, scalar, text = '$MY_VAR', fields = '') {
   const keys = path.split(' ')
   const field = { object: mapping(fields), path: keys, field: keys.at(-1), type: scalar && { scalar } }
-  return standInValue(field, 'MY_VAR', (replacement) => text.replace('$MY_VAR', replacement('MY_VAR')))
+  return dummyValueFor(field, 'MY_VAR', (replacement) => text.replace('$MY_VAR', replacement('MY_VAR')))
 }
 
 test.each([
@@ -35,14 +35,14 @@ test.each([
   ['instances', undefined, 1],
   ['storage', undefined, '1Gi'],
   ['host', undefined, 'my-var'],
-])('the field "%s" of type %s gets %j', (path, scalar, expected) => expect(standIn(path, scalar)).toBe(expected))
+])('the field "%s" of type %s gets %j', (path, scalar, expected) => expect(dummyValue(path, scalar)).toBe(expected))
 
 test.each([
   ['nodePort', 'int32', /^3[01]\d{3}$/],
   ['containerPort', 'int32', /^8\d{3}$/],
   ['port', undefined, /^8\d{3}$/],
   ['loadBalancerIP', 'string', /^192\.0\.2\.\d+$/],
-])('%s gets a value in its range', (path, scalar, range) => expect(String(standIn(path, scalar))).toMatch(range))
+])('%s gets a value in its range', (path, scalar, range) => expect(String(dummyValue(path, scalar))).toMatch(range))
 
 test.each([
   ['maxSurge', 'int-or-string', '$MY_VAR%', '25%'],
@@ -53,7 +53,7 @@ test.each([
   ['image', 'string', 'nginx@$MY_VAR', 'registry.example/nginx:placeholder'],
   ['image', 'string', '_:$MY_VAR', 'registry.example/x:placeholder'],
 ])('the text around a placeholder counts: %s (%s) %s', (path, scalar, text, expected) =>
-  expect(standIn(path, scalar, text)).toBe(expected),
+  expect(dummyValue(path, scalar, text)).toBe(expected),
 )
 
 test.each([
@@ -64,5 +64,5 @@ test.each([
   ['spec type', 'string', 'kind: Service', 'LoadBalancer'],
   ['metadata name', 'string', 'kind: Service', 'my-var'],
 ])('the field "%s" (%s) fits an object with %s', (path, scalar, fields, expected) =>
-  expect(standIn(path, scalar, '$MY_VAR', fields)).toBe(expected),
+  expect(dummyValue(path, scalar, '$MY_VAR', fields)).toBe(expected),
 )
