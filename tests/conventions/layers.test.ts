@@ -152,6 +152,13 @@ test.each(['cluster', 'scheduler', 'metrics', 'std'])('engine/%s has no import c
 
 const isInChecker = (path: string) => path.startsWith('engine/check/')
 
+test("only the checker imports the causes of a Check's run, so that no lesson downloads them with the diagnosis", () => {
+  const isRunCause = (path: string) => path.startsWith('engine/diagnosis/causes/runs/')
+  const importers = [...graph].filter(([, { all }]) => all.some(isRunCause)).map(([path]) => path)
+  expect(importers.length).toBeGreaterThan(10)
+  expect(importers.filter((path) => !isInChecker(path) && !isRunCause(path))).toEqual([])
+})
+
 /** Includes type-only imports. A file named `fixtures.ts` belongs to the tests of its folder. */
 const checkerImports = [...graph]
   .filter(([path]) => isInChecker(path) && !path.endsWith('/fixtures.ts'))

@@ -1,6 +1,7 @@
 /**
  * Why did this run break? `watch.ts` records the run, `breaches/` says what is wrong in its violating state, and `detectors/` finds the
- * cause, asking the diagnosis wherever that knows it. The caller masks the secrets in the answer.
+ * cause, asking the diagnosis wherever that knows it. A detector returns only data, and `words/run-cause.ts` then takes the words
+ * from the catalogue in `engine/diagnosis/causes/`. The caller masks the secrets in the answer.
  */
 
 import { controllerOf, type KubeObject } from '../../../api/object.ts'
@@ -23,6 +24,7 @@ import type { PastWatch } from './watch.ts'
 import type { Breach } from './words/model.ts'
 import { podsOfWorkloads } from './words/pods.ts'
 import { objectsTitled } from './words/requests.ts'
+import { runCauseOf } from './words/run-cause.ts'
 
 export interface RunFailure {
   readonly violation?: Violation | undefined
@@ -102,5 +104,5 @@ export function explainRun(watch: PastWatch, { violation, failure, spread }: Run
     hasDeadline,
     spread,
   }
-  return { ...run, stage, cause: withRolloutOutcome(run.past, breach, causeOfRun(run)) }
+  return { ...run, stage, cause: runCauseOf(withRolloutOutcome(run.past, breach, causeOfRun(run))) }
 }

@@ -12,10 +12,9 @@ import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { code, fullCode, named } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject, listObjects } from '../../../../etcd/store.ts'
 import { jsonListAt } from '../../../../std/json-value.ts'
-import { joinWords } from '../../../../std/sentences.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import type { UnrefusedRequest } from '../../explain/explanation.ts'
 import { fieldOf, type ObjectField, setTo } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Breach } from '../words/model.ts'
 import { say, settingText, subjectAt, zh } from '../words/sentences.ts'
@@ -47,7 +46,7 @@ export function accessBreach(
       `${who} is allowed to ${action} ${where.en}, and should not be.`,
       `${who}可以${zh(where)}执行${action}，而这本应被禁止。`,
     )
-    const cause = grantCause(world, attributes, who, query.verb)
+    const cause = grantCause(world, attributes, query.subject, query.verb)
     const isAboutNames = Boolean(query.name) || allowedNames.length > 0
     return {
       ...about,
@@ -71,16 +70,12 @@ export function accessBreach(
 function impersonationCause(
   world: World,
   { impersonated, verb, group, resource: full, namespace, name }: UnrefusedRequest,
-): RunCause | undefined {
+): DetectedCause | undefined {
   const account = SERVICE_ACCOUNT.exec(impersonated)?.[2]
   const groups = groupsOf({ name: impersonated, groups: [] })
   const [resource = '', subresource = ''] = full.split('/')
   const attributes = { user: { name: impersonated, groups }, verb, group, resource, subresource, namespace, name }
-  return grantCause(
-    world,
-    attributes,
-    named({ kind: account ? 'ServiceAccount' : 'User', name: account ?? impersonated }),
-  )
+  return grantCause(world, attributes, { kind: account ? 'ServiceAccount' : 'User', name: account ?? impersonated })
 }
 
 const POLICY_BINDINGS = 'validatingadmissionpolicybindings.admissionregistration.k8s.io'
@@ -119,34 +114,13 @@ function guardsOf(world: World, { resource, namespace }: UnrefusedRequest): read
   ].slice(0, 3)
 }
 
-function admissionCause(world: World, request: UnrefusedRequest): RunCause {
+function admissionCause(world: World, request: UnrefusedRequest): DetectedCause {
   const found = guardsOf(world, request)
   const [first] = found
-  if (!first)
-    return {
-      type: 'request-not-guarded',
-      sentence: say(
-        'Nothing guards against this request: no Pod Security level, admission policy, quota or disruption budget applies to it.',
-        '没有任何机制拦截这个请求：没有适用于它的Pod安全级别、准入策略、配额或干扰预算。',
-      ),
-      cure: say(
-        'Add the guard that should refuse it, in the namespace of the request.',
-        '在请求所在的命名空间中添加应当拒绝它的策略。',
-      ),
-    }
-  const guards = found.map(({ object, setting }) => `${named(object)}${setting ? ` (${code(setting)})` : ''}`)
+  if (!first) return detected({ type: 'request-not-guarded' })
+  const guards = found.map(({ object, setting }) => ({ object, setting }))
   return {
-    type: 'request-not-guarded',
-    sentence: say(
-      `Only ${joinWords(guards, 'and')} could have stopped the request, and that setting lets it pass.`,
-      `能拦截这个请求的只有${guards.join('、')}，而该设置放行了它。`,
-    ),
-    cure: say(
-      'Make that setting cover this request, and enforce it: a warning or an audit entry refuses nothing.',
-      '让该设置覆盖这个请求，并强制执行：警告和审计记录不会拒绝任何请求。',
-    ),
-    object: first.object,
-    field: first.field,
+    ...detected({ type: 'lenient-guards', guards }, { object: first.object, field: first.field }),
     edits: found.flatMap(({ edit }) => (edit ? [[edit]] : [])),
     subjects: found.map(({ object, setting }) => subjectAt(object, setting)),
   }
@@ -167,13 +141,7 @@ export function refusalBreach(world: World, expected: string, request: Unrefused
         `The API server refuses the request to ${action}, but not with ${fullCode(expected)}.`,
         `API服务器拒绝了${action}请求，但理由不是${fullCode(expected)}。`,
       ),
-      cause: {
-        type: 'refused-for-other-reason',
-        sentence: say(
-          `Something else refuses it first: ${fullCode(request.error)}.`,
-          `它先因别的原因被拒绝了：${fullCode(request.error)}。`,
-        ),
-      },
+      cause: detected({ type: 'refused-for-other-reason', error: request.error }),
     }
   return {
     ...about,

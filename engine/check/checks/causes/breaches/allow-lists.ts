@@ -17,10 +17,10 @@ import { whyDenied } from '../../../../diagnosis/requests/policies/in-cluster.ts
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { capitalize } from '../../../../std/sentences.ts'
 import type { Sentence } from '../../../model/runs/recorded-run.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf } from '../words/causes.ts'
+import { fieldOf, nameOf } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Breach } from '../words/model.ts'
-import { kindAndName, say, subjectFor, zh } from '../words/sentences.ts'
+import { say, subjectFor, zh } from '../words/sentences.ts'
 import { accessBreach } from './access.ts'
 import { clientWords, denialCause } from './connections.ts'
 import { allowingRuleCause, hostNetworkCause, unselectedCause } from './open-connections.ts'
@@ -34,7 +34,7 @@ function connectionCause(
   { world }: Snapshot,
   { entries }: ConnectionList,
   { source, target, type, isOpen, rule, port }: WrongConnection,
-): RunCause | undefined {
+): DetectedCause | undefined {
   const isIngress = type === 'Ingress'
   const own = (isIngress ? target : source).pod!
   const connection = connectionBetween(source, target, port)
@@ -48,19 +48,17 @@ function connectionCause(
   if (!rule) return own.metadata.uid ? unselectedCause(world, own, isIngress, []) : undefined
   const listed = entries.find((entry) => includesPeer(entry, isIngress ? source : target, own.metadata.namespace!))
   if (!listed) return allowingRuleCause({ ...rule, isIngress, connection }, [])
-  const path = code(`${type.toLowerCase()}[${rule.index}]`)
-  return causeFrom(
-    'policy-allows-connection',
+  const intendedPorts = listed.ports
+    ?.map(portRangeOf)
+    .map(({ protocol, first, last }) => ({ protocol, port: first, ...(last > first && { endPort: last }) }))
+  return detected(
+    {
+      type: 'policy-allows-port',
+      policy: nameOf(rule.policy),
+      rule: `${type.toLowerCase()}[${rule.index}]`,
+      intendedPorts,
+    },
     fieldOf(rule.policy, 'spec', type.toLowerCase(), rule.index, 'ports'),
-    [
-      `The rule ${path} of ${kindAndName(rule.policy)} allows more ports than the list does.`,
-      'Give that rule only the intended `ports`.',
-      `${kindAndName(rule.policy)}的规则${path}放行的端口比列表中的多。`,
-      '在该规则的`ports`中只列出预期的端口。',
-    ],
-    listed.ports
-      ?.map(portRangeOf)
-      .map(({ protocol, first, last }) => ({ protocol, port: first, ...(last > first && { endPort: last }) })),
   )
 }
 

@@ -8,14 +8,13 @@ import { fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { evaluate } from '../../../../lang/cel/interpreter.ts'
 import type { Node } from '../../../../lang/cel/parser.ts'
 import { isErrorValue, isList, type Value } from '../../../../lang/cel/values.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { scopesOf } from '../../explain/explain.ts'
 import type { Violation } from '../../run/check-run.ts'
 import { withMeasuredPeriod } from '../../run/measured-period.ts'
 import { requiredConditionOf } from '../../run/satisfaction.ts'
-import { causeFrom } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Breach } from '../words/model.ts'
-import { kindAndName, paragraph, say } from '../words/sentences.ts'
+import { kindAndName, say } from '../words/sentences.ts'
 import { refusalBreach } from './access.ts'
 import { breachOfItems, jointBreach, worstBreach } from './combine.ts'
 import { countBreach, countIn, listedKind } from './counts.ts'
@@ -143,12 +142,7 @@ function partBreach(part: DecidingPart): Breach {
   return listBreach(part) ?? testBreach(part)
 }
 
-const OMITTED_FIELD: RunCause = causeFrom('unevaluable-condition', undefined, [
-  'The condition reads a field that the object does not have.',
-  'Kubernetes omits empty fields. Test an optional field with `has()`, or write `x.?field.orValue(0)`.',
-  '条件读取了对象中不存在的字段。',
-  'Kubernetes会省略空字段。请用`has()`检测可选字段，或写成`x.?field.orValue(0)`。',
-])
+const OMITTED_FIELD: DetectedCause = detected({ type: 'unevaluable-condition' })
 
 function conditionBreach(
   { source, text }: CelCondition,
@@ -164,7 +158,7 @@ function conditionBreach(
     // Before a deadline, a field that is still missing only means "not yet".
     if (!lacksField || breach.type !== 'state' || 'within' in monitor.expectation) return breach
     const { cause = OMITTED_FIELD } = breach
-    return { ...breach, cause: { ...cause, cure: paragraph(cause.cure, OMITTED_FIELD.cure) } }
+    return { ...breach, cause: { ...cause, suggested: [...cause.suggested, ...OMITTED_FIELD.suggested] } }
   }
   return breachAbout('state', [], say('The condition was not met in time.', '条件没有及时得到满足。'))
 }

@@ -3,7 +3,8 @@
 import { shortTitle } from '../../../../conditions/functions/objects.ts'
 import { distinctBy, unique } from '../../../../std/lists.ts'
 import type { Sentence } from '../../../model/runs/recorded-run.ts'
-import { distinctEdits, likely } from '../words/causes.ts'
+import { distinctEdits } from '../words/causes.ts'
+import { likely } from '../words/detected-cause.ts'
 import type { Breach } from '../words/model.ts'
 import { paragraph, say } from '../words/sentences.ts'
 

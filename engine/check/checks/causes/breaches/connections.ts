@@ -20,13 +20,14 @@ import { sideEffectOfAdditions } from '../../../../diagnosis/requests/policies/s
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { capitalize } from '../../../../std/sentences.ts'
 import type { Sentence } from '../../../model/runs/recorded-run.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import type { ExplanationScope } from '../../explain/explain.ts'
 import { serverAt, serviceOf } from '../../explain/explain-traffic.ts'
 import { distinctEdits } from '../words/causes.ts'
+import { type DetectedCause, reasonsOfBoth } from '../words/detected-cause.ts'
 import { causeOfChain, diagnosedCause, lastingChains } from '../words/diagnosed.ts'
 import type { Breach } from '../words/model.ts'
 import { objectsTitled, requestCauseSentence } from '../words/requests.ts'
+import { runCauseOf } from '../words/run-cause.ts'
 import { kindAndName, NO_WORDS, paragraph, say, subjectFor, zh } from '../words/sentences.ts'
 import { blockedProxyCause } from './blocked-proxy.ts'
 import { openPathCause, peersOutside } from './open-connections.ts'
@@ -73,7 +74,7 @@ function requestChains(
 }
 
 /** Undefined unless NetworkPolicies deny the connection. It needs a change at each end that does. */
-export function denialCause(world: World, chains: readonly Chain[]): RunCause | undefined {
+export function denialCause(world: World, chains: readonly Chain[]): DetectedCause | undefined {
   const denials = chains.filter((chain) => chain.some(({ cause }) => cause.type === 'policy-blocks-connection'))
   const [first, second] = denials.map((chain) => causeOfChain(world, chain))
   if (!first) return undefined
@@ -81,8 +82,7 @@ export function denialCause(world: World, chains: readonly Chain[]): RunCause | 
   const hasSideEffect = sideEffectOfAdditions(denials, () => [...endsIn(world).values()])
   return {
     ...first,
-    sentence: paragraph(first.sentence, second?.sentence),
-    cure: paragraph(first.cure, second?.cure),
+    ...reasonsOfBoth(first, second),
     edits: hasSideEffect ? [] : edits,
   }
 }
@@ -139,7 +139,7 @@ function failureBreach(world: World, destination: string, results: ConnectionRes
   // No fault makes a name or a port wrong, but one may have stopped a Pod, or deleted those of a selector.
   const isWritten = cause?.object
     ? cause.object.kind === 'Service' && cause.field?.includes('ports')
-    : cause?.cure && !service && !failure.cause
+    : cause && !service && !failure.cause && runCauseOf(cause).cure
   return { ...about, type: isWritten ? 'rule' : 'requests', cause, localPolicy: failure.cause?.localPolicy }
 }
 

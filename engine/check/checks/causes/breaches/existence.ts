@@ -7,8 +7,8 @@ import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { titleOfReference } from '../../../../diagnosis/outages/titles.ts'
 import { unique } from '../../../../std/lists.ts'
 import type { Sentence } from '../../../model/runs/recorded-run.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf } from '../words/causes.ts'
+import { fieldOf, nameOf } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, say } from '../words/sentences.ts'
 import { breachAbout } from './parts.ts'
@@ -44,14 +44,8 @@ export function absenceBreach(
 }
 
 /** For a condition such as "every Deployment has a PodDisruptionBudget". */
-export function counterpartCause(item: KubeObject, kind: string): RunCause {
-  const title = kindAndName(item)
-  const cause = causeFrom('missing-counterpart', fieldOf(item), [
-    `The condition requires a matching ${kind} for ${title}, and finds none.`,
-    `Add one for ${title}, or correct the one that was meant for it.`,
-    `条件要求${title}有一个与之匹配的${kind}，但没有找到。`,
-    `为${title}添加一个，或修正本应与它匹配的那一个。`,
-  ])
+export function counterpartCause(item: KubeObject, kind: string): DetectedCause {
+  const cause = detected({ type: 'missing-counterpart', object: nameOf(item), kind }, fieldOf(item))
   if (kind !== 'PodDisruptionBudget') return cause
   const blamed = fieldOf(item)
   return {

@@ -8,16 +8,17 @@ import { kubeObjectOf } from '../../../../conditions/functions/library.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
 import { allNodes, COMPARISONS, celSource, isCallOf, stringLiteral } from '../../../../conditions/functions/syntax.ts'
 import { isFuturePod } from '../../../../conditions/future-pods.ts'
+import { type Requirement, requirementText } from '../../../../diagnosis/causes/runs/conditions.ts'
 import { fieldInWorkload, topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
-import { code, fullCode, named } from '../../../../diagnosis/text/cause-text.ts'
+import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import { jsonOfValue, type Value } from '../../../../lang/cel/values.ts'
 import { isMap, jsonAtPath, jsonMapAt } from '../../../../std/json-value.ts'
 import type { Sentence } from '../../../model/runs/recorded-run.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { credentialMask } from '../../explain/mask-credentials.ts'
 import { fieldReadBy } from '../../explain/violators.ts'
-import { causeFrom, fieldOf } from '../words/causes.ts'
+import { fieldOf } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, paragraph, say, settingText, shortFieldText, subjectFor, zh } from '../words/sentences.ts'
 import { type DecidingPart, satisfyingValue } from './parts.ts'
@@ -44,8 +45,7 @@ function fieldSentence(world: World, object: KubeObject, path: FieldPath): Sente
 export interface WrongField {
   readonly object: KubeObject
   readonly path: FieldPath
-  /** It completes "The condition …". */
-  readonly requirement: Sentence
+  readonly requirement: Requirement
   /** The values that may satisfy the condition. Undefined removes the field. */
   readonly values: readonly unknown[]
 }
@@ -68,10 +68,9 @@ function asConfigured(world: World, object: KubeObject): KubeObject {
   return { ...object, metadata } as KubeObject
 }
 
-function wrongFieldCause(world: World, { object, path, requirement, values }: WrongField): RunCause {
+function wrongFieldCause(world: World, { object, path, requirement, values }: WrongField): DetectedCause {
   const blamed = object.kind === 'Pod' ? fieldInWorkload(world, object as Pod, path) : fieldOf(object, ...path)
-  const title = named(blamed.object)
-  const field = code(shortFieldText(path))
+  const field = shortFieldText(path)
   const setting = settingText(world, asConfigured(world, object), path)
   const present = jsonAtPath(object, ...path)
   const isCredential =
@@ -79,16 +78,16 @@ function wrongFieldCause(world: World, { object, path, requirement, values }: Wr
     [present].flat().some((one) => typeof one === 'string' && credentialMask(storeOf(world))(one) !== one)
   // The template lacks a container or a volume that admission has added.
   const isInManifest = blamed.field.at(-1) === path.at(-1)
-  const cause = causeFrom(
-    'wrong-field',
+  const cause = detected(
+    {
+      type: 'wrong-field',
+      object: blamed.object,
+      field,
+      setting,
+      requirement,
+      satisfyingValues: isInManifest && !isCredential ? values : [],
+    },
     blamed,
-    [
-      setting ? `${title} is configured with ${code(setting)}.` : `The manifest of ${title} does not set ${field}.`,
-      `${setting ? 'Change' : 'Set'} ${field} in ${title}. The condition ${requirement.en}.`,
-      setting ? `${title}的配置是${code(setting)}。` : `${title}的清单没有设置${field}。`,
-      `${setting ? '修改' : '设置'}${title}的${field}。条件${zh(requirement)}。`,
-    ],
-    ...(isInManifest && !isCredential ? values : []),
   )
   const addsReplicas = path.join('.') === 'spec.replicas' && Number(values[0]) > Number(present)
   return addsReplicas ? { ...cause, edits: [], enoughReplicas: Number(values[0]) } : cause
@@ -111,10 +110,11 @@ export function fieldBreach(world: World, wrong: WrongField): Breach {
     values: [wanted],
   } = wrong
   const fact = fieldSentence(world, object, path)
+  const required = requirementWords(requirement)
   const breach: Breach = {
     type: 'state',
     fact,
-    sentence: paragraph(fact, say(`The condition ${requirement.en}.`, `而条件${zh(requirement)}。`)),
+    sentence: paragraph(fact, say(`The condition ${required.en}.`, `而条件${zh(required)}。`)),
     objects: [object],
     fields: [fieldOf(object, ...path)],
     subjects: [subjectFor(object, settingText(world, object, path), path)],
@@ -143,10 +143,8 @@ export function fieldBreach(world: World, wrong: WrongField): Breach {
   }
 }
 
-export const requirementWords = (text: string, isForbidden: boolean): Sentence =>
-  isForbidden
-    ? say(`forbids ${fullCode(text)}`, `禁止${fullCode(text)}`)
-    : say(`requires ${fullCode(text)}`, `要求${fullCode(text)}`)
+export const requirementWords = (requirement: Requirement): Sentence =>
+  say(requirementText(requirement, 'en'), requirementText(requirement, 'zh-cn'))
 
 /** With any other function, such as `startsWith`, a constant is no whole value of the field. */
 const WHOLE_VALUE_CALLS = [...COMPARISONS, '@in', 'quantity', 'compareTo', 'isGreaterThan', 'isLessThan']
@@ -161,7 +159,7 @@ export function wrongFieldIn(part: DecidingPart, item: Value): WrongField {
   const { node, scope, actual } = part
   const object = kubeObjectOf(item)!
   const { path, reader } = fieldReadBy(node, scope, item)
-  const wrong = { object, path, requirement: requirementWords(scope.mask(celSource(node)), actual) }
+  const wrong = { object, path, requirement: { test: scope.mask(celSource(node)), isForbidden: actual } }
   if (node.kind === 'has') return { ...wrong, values: removalOf(object, path) }
   if (node === reader) return { ...wrong, values: [!actual] }
   const member = node.kind === 'call' && node.name === '@in' ? stringLiteral(node.args[0]) : undefined

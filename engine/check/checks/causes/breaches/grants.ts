@@ -13,15 +13,14 @@ import {
 import { policyOf } from '../../../../cluster/rbac-policy.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { isBootstrapped } from '../../../../conditions/functions/objects.ts'
+import type { NamedObject } from '../../../../diagnosis/causes/runs/definition.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
-import { code, named } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { rolesAggregatedBy } from '../../../../kinds/rbac/role/aggregation.ts'
 import { distinctBy, unique } from '../../../../std/lists.ts'
-import type { Sentence } from '../../../model/runs/recorded-run.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { distinctEdits, fieldOf, setTo } from '../words/causes.ts'
-import { kindAndName, objectList, paragraph, say, subjectAt, subjectFor, zh } from '../words/sentences.ts'
+import { distinctEdits, fieldOf, nameOf, type ObjectField, setTo } from '../words/causes.ts'
+import { type DetectedCause, detected, precededBy } from '../words/detected-cause.ts'
+import { subjectAt, subjectFor } from '../words/sentences.ts'
 
 export interface Grant {
   readonly binding: BindingObject
@@ -96,79 +95,52 @@ function ruleText({ verbs, resources, nonResourceURLs }: PolicyRule, request: At
   return `verbs: [${verbs.join(', ')}], ${resources ? 'resources' : 'nonResourceURLs'}: [${unique(listed).join(', ')}]`
 }
 
-function grantSentence({ binding, role, rule, subject }: Grant, request: Attributes, who: string): Sentence {
-  const title = kindAndName(binding)
-  const bound = named(binding.roleRef)
-  const grantee = named(binding.subjects![subject]!)
-  const text = code(ruleText(role.rules![rule]!, request))
-  const isEverywhere = binding.kind === 'ClusterRoleBinding'
-  return paragraph(
-    say(
-      `${title} gives ${grantee} the ${bound}${isEverywhere ? ' in every namespace' : ''}, and that role has the rule ${text}.`,
-      `${title}${isEverywhere ? '在所有命名空间中' : ''}把${bound}授予了${grantee}，而该角色包含规则${text}。`,
-    ),
-    binding.subjects![subject]!.kind === 'Group' &&
-      grantee !== who &&
-      say(`${who} belongs to ${grantee}.`, `${who}属于${grantee}。`),
-    role.metadata.name !== binding.roleRef.name &&
-      !isBootstrapped(role) &&
-      say(
-        `It aggregates that rule from ${kindAndName(role)}, which it selects by its labels.`,
-        `这条规则是按标签从${kindAndName(role)}聚合而来的。`,
-      ),
-  )
-}
+const isAggregated = ({ binding, role }: Grant): boolean =>
+  role.metadata.name !== binding.roleRef.name && !isBootstrapped(role)
 
 /** Undefined unless the binding is to blame, and not the rule. */
-function bindingFault({ binding, role, subject }: Grant): Pick<RunCause, 'object' | 'field' | 'cure'> | undefined {
-  const title = kindAndName(binding)
+function bindingFault(
+  grant: Grant,
+): { readonly culprit: 'group' | 'built-in-role'; readonly blamed: ObjectField } | undefined {
+  const { binding, role, subject } = grant
   const { kind, name } = binding.subjects![subject]!
-  const isAggregated = role.metadata.name !== binding.roleRef.name && !isBootstrapped(role)
   // Kubernetes assigns the members of a group such as `system:serviceaccounts`.
-  if (kind === 'Group' && name.startsWith('system:') && !isAggregated)
-    return {
-      ...fieldOf(binding, 'subjects', subject),
-      cure: say(
-        `In ${title}, replace that group with the subjects that need the role.`,
-        `在${title}中，把该组换成确实需要这个角色的主体。`,
-      ),
-    }
-  if (!isBootstrapped(role)) return undefined
-  return {
-    ...fieldOf(binding, 'roleRef'),
-    cure: say(
-      `Replace ${title} with a RoleBinding to a Role that lists only what is needed.`,
-      `去掉${title}，改用RoleBinding绑定一个只包含必需权限的Role。`,
-    ),
-  }
+  if (kind === 'Group' && name.startsWith('system:') && !isAggregated(grant))
+    return { culprit: 'group', blamed: fieldOf(binding, 'subjects', subject) }
+  return isBootstrapped(role) ? { culprit: 'built-in-role', blamed: fieldOf(binding, 'roleRef') } : undefined
 }
 
 /** @param bannedVerb That of the ban, which may be wider than the verb of the request that has broken it. */
 export function grantCause(
   world: World,
   request: Attributes,
-  who: string,
+  user: NamedObject,
   bannedVerb: string = request.verb,
-): RunCause | undefined {
+): DetectedCause | undefined {
   const grants = grantsOf(world, request)
   const [grant] = grants
   if (!grant) return undefined
   const { binding, role, rule } = grant
   const others = grants.map((one) => one.binding).filter((one) => one !== binding)
-  const more = others.length > 0 && objectList(others)
   const revocations = grants.map((one) => (bindingFault(one) ? unbinding(one) : narrowing(one, request, bannedVerb)))
+  const fault = bindingFault(grant)
+  const cause = detected(
+    {
+      type: 'rbac-grants-access',
+      user,
+      binding: nameOf(binding),
+      grantee: binding.subjects![grant.subject]!,
+      boundRole: binding.roleRef,
+      role: nameOf(role),
+      isAggregated: isAggregated(grant),
+      rule: ruleText(role.rules![rule]!, request),
+      otherBindings: others.map(({ metadata }) => metadata.name),
+      culprit: fault?.culprit ?? 'rule',
+    },
+    fault?.blamed ?? fieldOf(role, 'rules', rule),
+  )
   return {
-    type: 'rbac-grants-access',
-    ...fieldOf(role, 'rules', rule),
-    sentence: paragraph(
-      grantSentence(grant, request, who),
-      more && say(`It is also granted by ${more.en}.`, `${zh(more)}也授予了该权限。`),
-    ),
-    cure: say(
-      `Narrow that rule of ${kindAndName(role)} to the verbs, resources and names that are needed.`,
-      `收窄${kindAndName(role)}的这条规则，只保留必需的动作、资源和名称。`,
-    ),
-    ...bindingFault(grant),
+    ...cause,
     edits: distinctBy([revocations, grants.map(unbinding)].map(distinctEdits), (edits) => JSON.stringify(edits)),
     subjects: [
       subjectFor(binding, `roleRef: ${binding.roleRef.name}`),
@@ -186,30 +158,18 @@ export function grantCause(
 export function withUnnamedRule(
   world: World,
   request: Attributes,
-  cause: RunCause,
+  cause: DetectedCause,
   allowedNames: readonly string[],
-): RunCause {
+): DetectedCause {
   const grant = grantsOf(world, request)[0]!
   const rule = grant.role.rules![grant.rule]!
   if (bindingFault(grant) || rule.resourceNames?.length) return cause
   const blamed = fieldOf(grant.role, 'rules', grant.rule, 'resourceNames')
-  const title = kindAndName(grant.role)
   // The names would also restrict the other resources of the rule.
   const isEditable = allowedNames.length > 0 && rule.resources?.length === 1
   return {
     ...cause,
-    ...blamed,
-    sentence: paragraph(
-      cause.sentence,
-      say(
-        'A rule whose `resourceNames` is missing or empty applies to objects of every name.',
-        '规则的`resourceNames`缺失或为空时，它适用于任何名称的对象。',
-      ),
-    ),
-    cure: say(
-      `In that rule of ${title}, list the objects that are needed in \`resourceNames\`. If none is needed, remove the rule.`,
-      `在${title}的这条规则中，用\`resourceNames\`列出需要的对象。如果一个也不需要，请删除该规则。`,
-    ),
+    ...precededBy(detected({ type: 'rule-without-names', role: nameOf(grant.role) }, blamed), cause),
     edits: isEditable ? [[setTo(blamed, allowedNames)]] : [],
   }
 }

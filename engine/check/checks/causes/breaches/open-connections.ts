@@ -9,15 +9,14 @@ import type { OpenPath } from '../../../../conditions/connections/open-paths.ts'
 import type { Selection } from '../../../../conditions/selection.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { decisionsOf, POLICIES } from '../../../../diagnosis/requests/policies/denials.ts'
-import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { allowingRuleIndex, type NewConnection, selectsPod } from '../../../../node/network/network-policy.ts'
 import { flowYaml } from '../../../../std/flow-yaml.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf, podField, setTo } from '../words/causes.ts'
+import { fieldOf, nameOf, podField, setTo } from '../words/causes.ts'
+import { type DetectedCause, detected, precededBy } from '../words/detected-cause.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
-import { kindAndName, paragraph, say, shortFieldText, subjectFor, zh } from '../words/sentences.ts'
+import { shortFieldText, subjectFor } from '../words/sentences.ts'
 
 type Peers = readonly NetworkPolicyPeer[]
 
@@ -39,31 +38,17 @@ export function peersOutside(banned: Selection | undefined): Peers {
   })
 }
 
-export const hostNetworkCause = (world: World, pod: Pod): RunCause =>
-  causeFrom(
-    'host-network',
-    podField(world, pod, 'hostNetwork'),
-    [
-      `${code(pod.metadata.name)} has \`hostNetwork: true\`, so NetworkPolicies take it for its node, which they do not restrict.`,
-      'Remove `hostNetwork` from it.',
-      `${code(pod.metadata.name)}设置了\`hostNetwork: true\`，NetworkPolicy会把它当作所在的节点，因而不加限制。`,
-      '去掉它的`hostNetwork`。',
-    ],
-    undefined,
-  )
+export const hostNetworkCause = (world: World, pod: Pod): DetectedCause =>
+  detected({ type: 'host-network', pod: pod.metadata.name }, podField(world, pod, 'hostNetwork'))
 
 /** @param intended The clients that a new policy should admit, if they are known. */
-export function unselectedCause(world: World, pod: Pod, isServer: boolean, intended: Peers): RunCause {
+export function unselectedCause(world: World, pod: Pod, isServer: boolean, intended: Peers): DetectedCause {
   const workload = topWorkloadOf(world, pod)
   const { name, namespace } = workload.metadata
-  const title = kindAndName(workload)
-  const direction = isServer ? say('incoming', '入站') : say('outgoing', '出站')
-  const cause = causeFrom('pod-not-isolated', fieldOf(workload), [
-    `No NetworkPolicy restricts the ${direction.en} connections of ${code(pod.metadata.name)}, so Kubernetes allows them all.`,
-    `Select the Pods of ${title} with a NetworkPolicy that allows only the intended ${direction.en} connections.`,
-    `没有NetworkPolicy限制${code(pod.metadata.name)}的${zh(direction)}连接，因此Kubernetes会全部放行。`,
-    `用NetworkPolicy选中${title}的Pod，只允许预期的${zh(direction)}连接。`,
-  ])
+  const cause = detected(
+    { type: 'pod-not-isolated', pod: pod.metadata.name, workload: nameOf(workload), isIngress: isServer },
+    fieldOf(workload),
+  )
   const podSelector = jsonAtPath(workload, 'spec', 'selector') ?? { matchLabels: pod.metadata.labels }
   const policies = listObjects(storeOf(world), POLICIES, namespace) as readonly NetworkPolicy[]
   const policyType = isServer ? 'Ingress' : 'Egress'
@@ -73,8 +58,7 @@ export function unselectedCause(world: World, pod: Pod, isServer: boolean, inten
   )
   if (idle?.object && idle.field?.at(-1) === 'podSelector')
     return {
-      ...idle,
-      sentence: paragraph(cause.sentence, idle.sentence),
+      ...precededBy(idle, cause),
       edits: [[setTo({ object: idle.object, field: idle.field }, podSelector)]],
     }
   if (!isServer || intended.length === 0) return cause
@@ -114,7 +98,7 @@ function narrowerPeers(
   ].filter((narrower) => narrower.length > 0 && !narrower.some(admits))
 }
 
-export function allowingRuleCause(allowing: AllowingRule, intended: Peers): RunCause {
+export function allowingRuleCause(allowing: AllowingRule, intended: Peers): DetectedCause {
   const { policy, index, isIngress } = allowing
   const blamed = fieldOf(policy, 'spec', isIngress ? 'ingress' : 'egress', index)
   const list = isIngress ? 'from' : 'to'
@@ -123,29 +107,13 @@ export function allowingRuleCause(allowing: AllowingRule, intended: Peers): RunC
   const narrowings = narrowerPeers(allowing, peers, intended).map((narrower) => [setTo(blamed, narrower, list)])
   const setting = `${list}: ${flowYaml(peers)}`
   return {
-    type: 'policy-allows-connection',
-    sentence: paragraph(
-      say(
-        `The rule ${code(rule)} of ${kindAndName(policy)} lets it through, with ${code(setting)}.`,
-        `${kindAndName(policy)}的规则${code(rule)}放行了它：${code(setting)}。`,
-      ),
-      peers.length === 0 && say('A rule that lists no peers allows everyone.', '没有列出对端的规则会放行所有连接。'),
-      peers.length > 1 &&
-        say('It is enough to match any one item of that list.', '只要匹配列表中的任意一项就会被放行。'),
-      peers.flatMap(Object.values).some((selector) => Object.keys(selector).length === 0) &&
-        say('An empty selector matches everything.', '空的选择算符会匹配所有对象。'),
-    ),
-    cure: say(
-      `Narrow ${code(list)} in that rule, so that each item matches only the intended Pods.`,
-      `收窄该规则的${code(list)}，让每一项都只匹配预期的Pod。`,
-    ),
-    ...blamed,
+    ...detected({ type: 'policy-allows-connection', policy: nameOf(policy), rule, list, peers }, blamed),
     edits: [...narrowings, [setTo(blamed, undefined)]],
     subjects: [subjectFor(policy, `${rule}.${setting}`)],
   }
 }
 
-export function openPathCause(world: World, { client, server, connection }: OpenPath, intended: Peers): RunCause {
+export function openPathCause(world: World, { client, server, connection }: OpenPath, intended: Peers): DetectedCause {
   const onHost = [client.pod, server].find((pod) => pod?.spec.hostNetwork)
   if (onHost) return hostNetworkCause(world, onHost)
   const decision = decisionsOf(connection).at(-1)

@@ -11,14 +11,14 @@ import {
   type PartialObject,
   selectedObjects,
 } from '../../../../conditions/partial/partial-object.ts'
+import type { Requirement } from '../../../../diagnosis/causes/runs/conditions.ts'
 import { fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { isMap, type JsonValue, jsonAtPath, jsonListAt } from '../../../../std/json-value.ts'
-import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import type { Breach } from '../words/model.ts'
 import { say } from '../words/sentences.ts'
 import { breachOfItems, jointBreach } from './combine.ts'
 import { absenceBreach, presenceBreach } from './existence.ts'
-import { fieldBreach, removalOf, requirementWords } from './fields.ts'
+import { fieldBreach, removalOf } from './fields.ts'
 
 /** The paths in `stored` of the values that a matching pattern names. */
 function matchedPaths(pattern: JsonValue | undefined, stored: JsonValue | undefined): readonly FieldPath[] {
@@ -47,7 +47,7 @@ function matchBreach(
   world: World,
   { fields, identity }: PartialObject,
   object: KubeObject,
-  requirement: Sentence,
+  requirement: Requirement,
 ): Breach {
   const breaches = matchedPaths(fields, jsonAtPath(object))
     .filter((path) => path[0] !== 'metadata' || !jsonAtPath(identity, path[1] ?? ''))
@@ -62,12 +62,12 @@ export function partialObjectBreach(partial: PartialObject, text: string, snapsh
   const { world } = snapshot
   const matches = matchingObjects(partial, snapshot)
   if (matches.length > 0)
-    return breachOfItems(matches, (object) => matchBreach(world, partial, object, requirementWords(text, true)))
+    return breachOfItems(matches, (object) => matchBreach(world, partial, object, { test: text, isForbidden: true }))
   const nearMissOf = (object: KubeObject): Breach => {
     const difference = differenceFrom(partial, partial.fields, object)!
     const path = indexedPath(jsonAtPath(object), difference.path)
     const values = path.length === difference.path.length ? [difference.expected ?? undefined] : []
-    return fieldBreach(world, { object, path, values, requirement: requirementWords(text, false) })
+    return fieldBreach(world, { object, path, values, requirement: { test: text, isForbidden: false } })
   }
   const candidates = selectedObjects(partial, snapshot)
   const sentence = say(`No object matches ${fullCode(text)}.`, `没有对象匹配${fullCode(text)}。`)

@@ -82,7 +82,7 @@ function callBreach(call: Call, { scope, actual }: DecidingPart): Breach | undef
 
 /** For a test of no object: what it requires, and the values that it compares. */
 function plainBreach({ node, scope, actual }: DecidingPart): Breach {
-  const requirement = requirementWords(scope.mask(celSource(node)), actual)
+  const requirement = requirementWords({ test: scope.mask(celSource(node)), isForbidden: actual })
   const sides =
     node.kind === 'call' && COMPARISONS.includes(node.name) ? node.args.filter(({ kind }) => kind !== 'literal') : []
   const values = sides.map((side) => {

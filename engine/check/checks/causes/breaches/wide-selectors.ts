@@ -5,12 +5,9 @@ import type { Service } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { selectedPods } from '../../../../diagnosis/lookup/selected-pods.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
-import { code } from '../../../../diagnosis/text/cause-text.ts'
-import { flowYaml } from '../../../../std/flow-yaml.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf, setTo } from '../words/causes.ts'
-import { kindAndName } from '../words/sentences.ts'
+import { fieldOf, nameOf, setTo } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { WrongField } from './fields.ts'
 
 /**
@@ -22,7 +19,7 @@ export function wideSelectorCause(
   world: World,
   { object: pod, path, values: [wanted] }: WrongField,
   items: readonly KubeObject[],
-): RunCause | undefined {
+): DetectedCause | undefined {
   const service = items.findLast(({ kind }) => kind === 'Service') as Service | undefined
   const [, map, key] = path
   if (!service || pod.kind !== 'Pod' || map !== 'labels' || key === undefined) return undefined
@@ -31,13 +28,11 @@ export function wideSelectorCause(
   const isIdentity = jsonAtPath(workload, 'spec', 'selector', 'matchLabels', key) !== undefined
   if (!isIdentity || !selected.some(({ metadata }) => metadata.uid === pod.metadata.uid)) return undefined
   const blamed = fieldOf(service, 'spec', 'selector')
-  const selector = code(`selector: ${flowYaml(service.spec.selector ?? {})}`)
-  const cause = causeFrom('wrong-field', blamed, [
-    `${kindAndName(service)} has ${selector}, which matches the Pods of ${kindAndName(workload)}.`,
-    `Change the \`selector\` of ${kindAndName(service)}, so that it matches only the Pods that are meant to get its requests.`,
-    `${kindAndName(service)}的${selector}匹配了${kindAndName(workload)}的Pod。`,
-    `修改${kindAndName(service)}的\`selector\`，让它只匹配应当接收其请求的Pod。`,
-  ])
+  const { selector = {} } = service.spec
+  const cause = detected(
+    { type: 'wide-selector', service: nameOf(service), selector, workload: nameOf(workload) },
+    blamed,
+  )
   // A Service without Pods would satisfy the condition too, but is no fix.
   const keepsPods = wanted !== undefined && selected.some((one) => jsonAtPath(one, ...path) === wanted)
   return { ...cause, edits: keepsPods ? [[setTo(blamed, wanted, key)]] : [] }

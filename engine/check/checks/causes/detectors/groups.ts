@@ -6,14 +6,14 @@ import { reportsReady } from '../../../../conditions/functions/objects.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { likely } from '../words/causes.ts'
+import { type DetectedCause, detailOf, detected, followedBy, likely } from '../words/detected-cause.ts'
 import { diagnosedCause, observationCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads } from '../words/pods.ts'
-import { paragraph, say } from '../words/sentences.ts'
+import { autoscaledCause, endlessChangeCause, loweredReplicasCause } from './controllers.ts'
 import { deletedObjectCause, deletedWorkloadCause, missingObjectCause } from './deletions.ts'
 import { dependencyCause, faultElsewhereCause } from './dependencies.ts'
+import { blockedDrainCause } from './drains.ts'
 import { unrestartedHangCause } from './hangs.ts'
 import {
   blockedScheduleCause,
@@ -23,23 +23,26 @@ import {
   undueScheduleCause,
   withRetriesAfterDeadline,
 } from './jobs.ts'
-import { earlyReadinessCause, lossCause, preemptionCause } from './losses.ts'
+import { lossCause, preemptionCause } from './losses.ts'
 import { blockedScaleDownCause, isSurplusOfPoolNodes, taintedPoolCause } from './node-pools.ts'
 import {
-  blockedDrainCause,
   changedConfigCause,
   newPodCause,
   overloadedNodeCause,
   registryCause,
   replicaCountCause,
-  skippedWebhookCause,
   slowStartCause,
   unevenPlacementCause,
-  webhookDeadlockCause,
 } from './obstacles.ts'
 import { lateSchedulingCause, localTrafficCause, strandedPodCause, withStrandedPod } from './placement.ts'
 import { changedPortCause, withPortHistory } from './ports.ts'
-import { dependentProbeCause, hastyRolloutCause, neededServerCause, untestedReleaseCause } from './probes.ts'
+import {
+  dependentProbeCause,
+  earlyReadinessCause,
+  hastyRolloutCause,
+  neededServerCause,
+  untestedReleaseCause,
+} from './probes.ts'
 import {
   earlySurplusCause,
   failedCommandCause,
@@ -58,11 +61,11 @@ import {
   intendedAutoscalersOf,
   unreadyEndpointCause,
 } from './safeguards.ts'
-import { surplusCause } from './surplus.ts'
+import { tooManyObjectsCause } from './too-many-objects.ts'
 import { diagnosedTrafficCause, slowProbeCause, slowServerCause, trafficCause } from './traffic.ts'
-import { autoscaledCause, loweredReplicasCause, unrestCause } from './unrest.ts'
 import { unusedConfigCause } from './unused-config.ts'
 import { waitCause } from './waits.ts'
+import { skippedWebhookCause, webhookDeadlockCause } from './webhooks.ts'
 
 export interface BrokenRun {
   readonly past: Past
@@ -73,12 +76,10 @@ export interface BrokenRun {
   readonly spread: Spread | undefined
 }
 
-type Group = (run: BrokenRun) => RunCause | undefined
-
-const CHANGED_BY_STEP = say('A step has changed that field.', '该字段是被一个步骤修改的。')
+type Group = (run: BrokenRun) => DetectedCause | undefined
 
 /** The report points at the line in the manifest, which may still have the right value. */
-function withStepChange({ start, world, edits }: Past, cause: RunCause): RunCause {
+function withStepChange({ start, world, edits }: Past, cause: DetectedCause): DetectedCause {
   const isSelector = cause.object?.kind === 'Service' && cause.field?.includes('selector')
   if (!cause.object || (cause.type !== 'wrong-field' && !isSelector)) return cause
   const { object, field = [] } = cause
@@ -86,10 +87,10 @@ function withStepChange({ start, world, edits }: Past, cause: RunCause): RunCaus
   const original = objectIn(start)
   const isEdited = edits.some((edit) => edit.object.metadata.uid === original?.metadata.uid)
   if (!isEdited || jsonEquals(jsonAtPath(original, ...field), jsonAtPath(objectIn(world), ...field))) return cause
-  return { ...cause, sentence: paragraph(cause.sentence, CHANGED_BY_STEP) }
+  return followedBy(cause, detailOf({ type: 'changed-by-step' }))
 }
 
-const writtenCause = (past: Past, breach: Breach): RunCause | undefined =>
+const writtenCause = (past: Past, breach: Breach): DetectedCause | undefined =>
   breach.type === 'state'
     ? (autoscaledCause(past, breach) ??
       loweredReplicasCause(past, breach) ??
@@ -121,8 +122,8 @@ const chainReactions: Group = ({ past, breach }) =>
 const ofSymptom: Group = ({ past, breach, spread }) => {
   if (breach.type === 'requests')
     return foreignEndpointCause(past) ?? withStrandedPod(past, trafficCause(past, spread) ?? earlyReadinessCause(past))
-  if (breach.type === 'unrest') return likely(unrestCause(past))
-  const surplus = breach.type === 'surplus' ? surplusCause(past, breach) : undefined
+  if (breach.type === 'unrest') return likely(endlessChangeCause(past))
+  const surplus = breach.type === 'surplus' ? tooManyObjectsCause(past, breach) : undefined
   if (surplus || !breach.objects.some(({ kind }) => kind === 'Node')) return surplus
   return (
     blockedDrainCause(past) ??
@@ -138,13 +139,13 @@ const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
     : likely(dependentProbeCause(past) ?? slowProbeCause(past, spread) ?? hastyRolloutCause(past))) ??
   likely(dependencyCause(past, breach, hasDeadline))
 
-const heldBackCause = (past: Past): RunCause | undefined =>
+const heldBackCause = (past: Past): DetectedCause | undefined =>
   likely(
     brokenAutoscalerCause(past) ?? observationCause(past.world, [...past.workloads, ...intendedAutoscalersOf(past)]),
   )
 
 /** The diagnosis would blame the program for a crash that was injected. The other Pods show whether it also fails by itself. */
-function uninjectedCause(past: Past, breach: Breach): RunCause | undefined {
+function uninjectedCause(past: Past, breach: Breach): DetectedCause | undefined {
   const { world, workloads } = past
   const unready = podsOfWorkloads(world, workloads).filter((pod) => !reportsReady(pod))
   const injected = unready.filter((pod) => hasOnlyInjectedExits(past, pod))
@@ -205,13 +206,10 @@ const circumstances: Group = ({ past, breach, hasDeadline, spread }) =>
       (hasDeadline ? slowStartCause(past) : newPodCause(breach)),
   )
 
-const UNKNOWN: RunCause = {
-  type: 'unknown',
-  sentence: say('No cause was found for this violation.', '没有找到违反条件的原因。'),
-}
+const UNKNOWN: DetectedCause = detected({ type: 'no-cause-found' })
 
 /** The more a group has to find in a run, the less it can be a coincidence, and the earlier it is asked. */
-export function causeOfRun(run: BrokenRun): RunCause {
+export function causeOfRun(run: BrokenRun): DetectedCause {
   const { past, breach, involved, hasDeadline } = run
   if (breach.type === 'rule') return breach.cause ?? UNKNOWN
   // The causes of lost Pods do not explain a lack of nodes.

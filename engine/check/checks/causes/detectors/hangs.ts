@@ -6,11 +6,10 @@ import type { World } from '../../../../cluster/world.ts'
 import { killsOf } from '../../../../diagnosis/lookup/container-kills.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { noticesHang } from '../../../../diagnosis/outages/containers.ts'
-import { code, named } from '../../../../diagnosis/text/cause-text.ts'
 import { gracePeriodOf } from '../../../../kinds/core/pod/lifecycle.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, containerField, type ObjectField, podField, setTo } from '../words/causes.ts'
+import { containerField, type ObjectField, podField, setTo } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Past } from '../words/model.ts'
 import { faultsOf, firstWrite, podsHitBy, servingPods } from '../words/pods.ts'
 import { knownCause } from './outages.ts'
@@ -37,27 +36,22 @@ const hasFailedLiveness = (world: World, pod: Pod, { name }: Container): boolean
   killsOf(world, pod, name).some(({ reason }) => reason === 'liveness-probe')
 
 /** The liveness probe has noticed the hang, and the kubelet's wait for the container to exit is the longer part of the delay. */
-function gracePeriodCause(world: World, pod: Pod, container: Container): RunCause | undefined {
+function gracePeriodCause(world: World, pod: Pod, container: Container): DetectedCause | undefined {
   const { periodSeconds = 10, failureThreshold = 3, terminationGracePeriodSeconds: own } = container.livenessProbe ?? {}
   const grace = own ?? gracePeriodOf(pod)
   if (grace <= periodSeconds * failureThreshold || !hasFailedLiveness(world, pod, container)) return undefined
   const ofProbe = containerField(world, pod, container, 'livenessProbe', 'terminationGracePeriodSeconds')
   const blamed = own === undefined ? podField(world, pod, 'terminationGracePeriodSeconds') : ofProbe
-  const name = code(container.name)
-  const title = named(blamed.object)
-  const setting = code(`terminationGracePeriodSeconds: ${grace}`)
-  const cause = causeFrom('long-wait', blamed, [
-    `Container ${name} of ${title} has failed its \`livenessProbe\`, but a program that hangs does not exit on SIGTERM. With ${setting}, the kubelet waits ${grace} seconds before it kills and restarts the container.`,
-    'Set a lower `terminationGracePeriodSeconds` in the `livenessProbe`. There, it does not shorten an ordinary shutdown.',
-    `${title}的容器${name}未通过\`livenessProbe\`，但卡住的程序收到SIGTERM后不会退出。由于${setting}，kubelet要等待${grace}秒才会强制终止并重启容器。`,
-    '在`livenessProbe`中设置更小的`terminationGracePeriodSeconds`。在那里设置不会缩短正常终止的时间。',
-  ])
+  const cause = detected(
+    { type: 'grace-period-delays-restart', workload: blamed.object, container: container.name, graceSeconds: grace },
+    blamed,
+  )
   const shorter = SHORT_GRACE_PERIODS.filter((period) => period < grace)
   return { ...cause, edits: shorter.map((period) => [setTo(ofProbe, period)]) }
 }
 
 /** Once the Pod is not ready, only a deadline is missed for want of a restart. */
-export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boolean): RunCause | undefined {
+export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boolean): DetectedCause | undefined {
   const isReady = servingPods(world, workloads).some((one) => keyOf(one) === keyOf(pod))
   if (!isReady && !hasDeadline) return undefined
   const container =
@@ -90,7 +84,7 @@ export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boo
 }
 
 /** A hang in a container that has not been restarted since. Only a deadline can be missed because of one that is over. */
-export function unrestartedHangCause(past: Past, hasDeadline: boolean): RunCause | undefined {
+export function unrestartedHangCause(past: Past, hasDeadline: boolean): DetectedCause | undefined {
   const pod = faultsOf(past, 'ContainerHang')
     .filter(({ step, world }) => hasDeadline || ('fault' in step && world.now + step.duration >= past.world.now))
     .flatMap((action) => podsHitBy(action, past.workloads))

@@ -1,7 +1,7 @@
 /** Finds why the node autoscaler keeps a node, or adds none for a Pod. */
 
 import { isDeleting } from '../../../../api/object.ts'
-import type { Pod, Taint, Toleration } from '../../../../api/types.generated.ts'
+import type { Pod, Taint } from '../../../../api/types.generated.ts'
 import { needsEviction } from '../../../../cluster/evict-pods.ts'
 import {
   autoscalerAnnotation,
@@ -17,19 +17,16 @@ import {
 } from '../../../../cluster/node-pools/simulation.ts'
 import { allPods, storeOf, type World } from '../../../../cluster/world.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
+import { type EvictionBlocker, SAFE_TO_EVICT } from '../../../../diagnosis/causes/runs/node-pools.ts'
 import { fieldInWorkload, topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
-import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { isTolerated } from '../../../../scheduler/tolerations.ts'
 import { jsonListAt } from '../../../../std/json-value.ts'
 import { getSorted, hasSorted, sortedKeys } from '../../../../std/sorted.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf, type ObjectField, podField } from '../words/causes.ts'
+import { fieldOf, nameOf, type ObjectField, podField } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads } from '../words/pods.ts'
-import { kindAndName } from '../words/sentences.ts'
-
-const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict'
 
 const autoscaledPods = (world: World): readonly Pod[] =>
   allPods(world).filter((pod) => countsForAutoscaling(pod, world.now))
@@ -41,64 +38,31 @@ export const isSurplusOfPoolNodes = ({ world: { autoscaler } }: Past, { type, ob
   objects.every((one) => one.kind === 'Node' && reportsReady(one)) &&
   objects.some(({ metadata }) => hasSorted(autoscaler.members, metadata.name))
 
-/** The field to change, and the reason and the fix in both languages. The reasons are clauses about the Pod. */
-function describeBlocker(
-  world: World,
-  pod: Pod,
-  blocker: ScaleDownBlocker,
-): readonly [ObjectField, string, string, string, string] {
-  const workload = fieldOf(topWorkloadOf(world, pod))
-  const allowing = `\`${SAFE_TO_EVICT}: "true"\``
+function blockingField(world: World, pod: Pod, blocker: ScaleDownBlocker): ObjectField {
   switch (blocker.type) {
-    case 'budget': {
-      const { budget } = blocker
-      return [
-        fieldOf(budget, 'spec', budget.spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable'),
-        `is covered by ${kindAndName(budget)}, which allows no eviction`,
-        'Let the budget allow one eviction, for example with `maxUnavailable: 1` and no `minAvailable`, and make sure that its Pods are ready.',
-        `受${kindAndName(budget)}保护，而该预算不允许任何驱逐`,
-        '让该预算允许一次驱逐，例如设置`maxUnavailable: 1`且不设置`minAvailable`，并确保它的Pod都已就绪。',
-      ]
-    }
-    case 'annotation': {
-      const annotation = `\`${SAFE_TO_EVICT}: "${autoscalerAnnotation(pod, 'safe-to-evict')}"\``
-      return [
-        fieldInWorkload(world, pod, ['metadata', 'annotations', SAFE_TO_EVICT]),
-        `has the annotation ${annotation}`,
-        'Remove the annotation if the Pod may be interrupted.',
-        `带有注解${annotation}`,
-        '如果该Pod可以被中断，请去掉这个注解。',
-      ]
-    }
-    case 'no-controller':
-      return [
-        workload,
-        'has no controller that the autoscaler expects to replace it',
-        `Run the Pod in a Deployment, or allow its eviction with the annotation ${allowing}.`,
-        '没有自动扩缩器认可的控制器来重建它',
-        `用Deployment运行该Pod，或用注解${allowing}允许驱逐它。`,
-      ]
-    case 'system-pod':
-      return [
-        workload,
-        'is in `kube-system` and has no PodDisruptionBudget',
-        'Add a PodDisruptionBudget that allows its eviction.',
-        '位于`kube-system`中，且没有PodDisruptionBudget',
-        '添加一个允许驱逐它的PodDisruptionBudget。',
-      ]
+    case 'budget':
+      return fieldOf(
+        blocker.budget,
+        'spec',
+        blocker.budget.spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable',
+      )
+    case 'annotation':
+      return fieldInWorkload(world, pod, ['metadata', 'annotations', SAFE_TO_EVICT])
     case 'local-storage':
-      return [
-        podField(world, pod, 'volumes'),
-        'stores files on the node, in a `hostPath` or `emptyDir` volume',
-        `If the Pod can do without those files, allow its eviction with the annotation ${allowing}.`,
-        '通过`hostPath`或`emptyDir`卷把文件存放在该节点上',
-        `如果该Pod可以丢弃这些文件，请用注解${allowing}允许驱逐它。`,
-      ]
+      return podField(world, pod, 'volumes')
+    default:
+      return fieldOf(topWorkloadOf(world, pod))
   }
 }
 
+function evictionBlockerOf(pod: Pod, blocker: ScaleDownBlocker): EvictionBlocker {
+  if (blocker.type === 'budget') return { type: 'budget', budget: nameOf(blocker.budget) }
+  if (blocker.type === 'annotation') return { type: 'annotation', value: autoscalerAnnotation(pod, 'safe-to-evict') }
+  return { type: blocker.type }
+}
+
 /** The autoscaler has tried to empty one of the surplus nodes, and may not evict a Pod there. */
-export function blockedScaleDownCause({ world }: Past, { objects }: Breach): RunCause | undefined {
+export function blockedScaleDownCause({ world }: Past, { objects }: Breach): DetectedCause | undefined {
   const autoscaler = world.autoscaler!
   const { members, removals, unneededSince, unremovableUntil } = autoscaler
   const nodes = objects.map(({ metadata }) => metadata.name)
@@ -112,13 +76,11 @@ export function blockedScaleDownCause({ world }: Past, { objects }: Breach): Run
     const { nodeName = '' } = pod.spec
     const blocker = kept.includes(nodeName) && scaleDownBlockerOf(world, pod, [])
     if (!blocker) continue
-    const [field, reason, fix, chineseReason, chineseFix] = describeBlocker(world, pod, blocker)
-    return causeFrom('scale-down-blocked', field, [
-      `Cluster Autoscaler cannot remove ${code(nodeName)}, because ${kindAndName(pod)} on it ${reason}.`,
-      fix,
-      `Cluster Autoscaler无法移除${code(nodeName)}，因为其上的${kindAndName(pod)}${chineseReason}。`,
-      chineseFix,
-    ])
+    const field = blockingField(world, pod, blocker)
+    return detected(
+      { type: 'scale-down-blocked', node: nodeName, pod: nameOf(pod), blocker: evictionBlockerOf(pod, blocker) },
+      field,
+    )
   }
   return undefined
 }
@@ -159,34 +121,25 @@ function onlySuitablePool(world: World, pod: Pod): TaintedPool | undefined {
   return suitable.every(({ taints }) => taints.length > 0) ? suitable.find(({ canGrow }) => canGrow) : undefined
 }
 
-const taintText = ({ key, value, effect }: Taint): string => fullCode(`${key}${value ? `=${value}` : ''}:${effect}`)
-
-const tolerationFor = ({ key, value, effect }: Taint): Toleration =>
-  value ? { key, value, effect } : { key, operator: 'Exists', effect }
-
 /** The scheduler reports only on the nodes that exist, so its message says nothing of the taints of an empty pool. */
-export function taintedPoolCause({ world, workloads }: Past): RunCause | undefined {
+export function taintedPoolCause({ world, workloads }: Past): DetectedCause | undefined {
   const { autoscaler } = world
   if (!autoscaler) return undefined
   for (const pod of podsOfWorkloads(world, workloads)) {
     const isRefused = !pod.spec.nodeName && !isDeleting(pod) && hasSorted(autoscaler.refusals, pod.metadata.uid)
     const pool = isRefused && onlySuitablePool(world, pod)
     if (!pool) continue
-    const title = kindAndName(topWorkloadOf(world, pod))
-    const taints = pool.taints.map(taintText)
-    const noun = taints.length > 1 ? 'taints' : 'taint'
     const blamed = podField(world, pod, 'tolerations')
     const declared = jsonListAt(storedObject(storeOf(world), blamed.object), ...blamed.field)
-    return causeFrom(
-      'pool-taint-not-tolerated',
+    return detected(
+      {
+        type: 'pool-taint-not-tolerated',
+        workload: nameOf(topWorkloadOf(world, pod)),
+        pool: pool.name,
+        taints: pool.taints,
+        declaredTolerations: declared,
+      },
       blamed,
-      [
-        `${title} does not tolerate the ${noun} ${taints.join(' and ')} of node pool ${code(pool.name)}. Its Pod fits no existing node, and Cluster Autoscaler does not grow that pool for it.`,
-        `Tolerate the ${noun} in the \`tolerations\` of the Pod.`,
-        `${title}不容忍节点池${code(pool.name)}的污点${taints.join('和')}。它的Pod无法调度到任何现有节点上，Cluster Autoscaler也不会为它扩容该节点池。`,
-        '在Pod的`tolerations`中添加相应的容忍度。',
-      ],
-      [...declared, ...pool.taints.map(tolerationFor)],
     )
   }
   return undefined

@@ -6,7 +6,6 @@ import { HOSTNAME_LABEL } from '../../../../api/well-known-names.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { POLICY_CURES } from '../../../../diagnosis/causes/outages/catalogue.ts'
 import type { UnspreadReplicas } from '../../../../diagnosis/causes/outages/replicas.ts'
-import { outageWordingOf } from '../../../../diagnosis/causes/outages/wording.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import { hasSpreadingRule } from '../../../../diagnosis/outages/placement.ts'
@@ -15,9 +14,9 @@ import { explainAt } from '../../../../diagnosis/outages/traffic/blame.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import { getOwn } from '../../../../std/own.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { workloadOfObject } from '../../run/pod-workload.ts'
-import { causeFrom, type ObjectField, podField, setTo } from '../words/causes.ts'
+import { type ObjectField, podField, setTo } from '../words/causes.ts'
+import { becauseOf, type DetectedCause } from '../words/detected-cause.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Past } from '../words/model.ts'
 import { objectsTitled } from '../words/requests.ts'
@@ -40,7 +39,7 @@ function outageEdits(world: World, found: IncidentCause): readonly Edit[] {
 /** The diagnosis of the workload may know more about these. */
 const VAGUE_CAUSES = ['pods-refused', 'image-not-pulled', 'autoscaler-inactive', 'replacements-not-ready']
 
-export function outageCause(world: World, outage: IncidentCause | undefined): RunCause | undefined {
+export function outageCause(world: World, outage: IncidentCause | undefined): DetectedCause | undefined {
   if (!outage) return undefined
   const { cause, subject, object, field } = outage
   const diagnosed =
@@ -48,11 +47,15 @@ export function outageCause(world: World, outage: IncidentCause | undefined): Ru
     diagnosedCause(world, objectsTitled(world, [titleOfReference(object), subject]))
   if (diagnosed) return diagnosed
   if (cause.type === 'replacements-not-ready') return undefined
-  const english = outageWordingOf(outage, 'en')
-  const chinese = outageWordingOf(outage, 'zh-cn')
-  const texts = [english.statement, english.fix, chinese.statement, chinese.fix] as const
   const edits = outageEdits(world, outage)
-  return { ...causeFrom(cause.type, { object, field }, texts), outage, edits: edits.length > 0 ? [edits] : [] }
+  return {
+    type: cause.type,
+    object,
+    field,
+    ...becauseOf({ source: 'outage', incident: outage }),
+    outage,
+    edits: edits.length > 0 ? [edits] : [],
+  }
 }
 
 export function symptomCause(
@@ -60,20 +63,23 @@ export function symptomCause(
   world: World,
   workload: KubeObject,
   symptomOf: Parameters<typeof explainAt>[2],
-): RunCause | undefined {
+): DetectedCause | undefined {
   const occurrence = { at: 0, workload: workloadOfObject(world, workload) }
   return outageCause(world, explainAt({ stages: [], images, worldBefore: () => world }, occurrence, symptomOf)[0])
 }
 
 /** For a cause that the run itself has shown. */
-export const knownCause = (world: World, cause: IncidentCause['cause'], blamed: ObjectField): RunCause | undefined =>
-  outageCause(world, { cause, subject: titleOfReference(blamed.object), ...blamed })
+export const knownCause = (
+  world: World,
+  cause: IncidentCause['cause'],
+  blamed: ObjectField,
+): DetectedCause | undefined => outageCause(world, { cause, subject: titleOfReference(blamed.object), ...blamed })
 
 export const unspreadCause = (
   world: World,
   pod: Pod,
   placement: Pick<UnspreadReplicas, 'replicas' | 'domain' | 'sharing'>,
-): RunCause =>
+): DetectedCause =>
   knownCause(
     world,
     {

@@ -5,15 +5,14 @@ import type { Pod, Service } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { clusterNodes, mountedClaimsOf } from '../../../../diagnosis/lookup/cluster-state.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
-import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
 import { conditionOf } from '../../../../kinds/core/pod/pod-state.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { instantOf, type Millis, seconds } from '../../../../std/time.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { fieldOf, podField, setTo } from '../words/causes.ts'
+import { type DetectedCause, detailOf, followedBy } from '../words/detected-cause.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { firstWrite, isOnDownNode, podsOfWorkloads, servingPods } from '../words/pods.ts'
-import { paragraph, say, settingText } from '../words/sentences.ts'
+import { settingText } from '../words/sentences.ts'
 import { knownCause, symptomCause } from './outages.ts'
 
 const PLACEMENT_FIELDS = [['nodeSelector'], ['affinity', 'nodeAffinity'], ['affinity', 'podAffinity']]
@@ -28,7 +27,7 @@ function wideningEdits(world: World, pod: Pod): readonly (readonly Edit[])[] {
 }
 
 /** The diagnosis blames the node that is away. The manifest decides why no other one will do. */
-export function strandedPodCause(past: Past): RunCause | undefined {
+export function strandedPodCause(past: Past): DetectedCause | undefined {
   const { world, workloads } = past
   const pod = podsOfWorkloads(world, workloads).find(
     (one) => !isDeleting(one) && conditionOf(one, 'PodScheduled')?.reason === 'Unschedulable',
@@ -42,23 +41,18 @@ export function strandedPodCause(past: Past): RunCause | undefined {
   // The scheduler does not mention a volume whose only node is cordoned or down.
   if (!field && mountedClaimsOf(world, pod).some(({ volume }) => volume?.spec?.nodeAffinity))
     return knownCause(world, { ...found, obstacle: 'volume-affinity' }, podField(world, pod, 'volumes'))
-  const rule = field && code(settingText(world, pod, ['spec', ...field])!)
-  const report = fullCode(found.schedulerMessage.replace(/\.$/, ''))
-  const sentence = paragraph(
-    cause.sentence,
-    rule
-      ? say(`It has ${rule}.`, `它设置了${rule}。`)
-      : say(`The scheduler reports ${report}.`, `调度器报告：${report}。`),
-  )
+  const why = field
+    ? detailOf({ type: 'placement-rule', setting: settingText(world, pod, ['spec', ...field])! })
+    : detailOf({ type: 'scheduler-report', message: found.schedulerMessage.replace(/\.$/, '') })
   const edits = cause.edits?.length ? cause.edits : wideningEdits(world, pod)
-  return { ...cause, ...podField(world, pod, ...(field ?? [])), sentence, edits }
+  return { ...followedBy(cause, why), ...podField(world, pod, ...(field ?? [])), edits }
 }
 
 /**
  * Requests fail while a workload has no serving Pod, and its replacement finds no node. A readiness probe cannot be the cause then, even
  * if that Pod later gets requests too early. And the traffic does not show that a `podAffinity` is what rules out the nodes.
  */
-export function withStrandedPod(past: Past, cause: RunCause | undefined): RunCause | undefined {
+export function withStrandedPod(past: Past, cause: DetectedCause | undefined): DetectedCause | undefined {
   const blamesProbe = cause?.field?.at(-1) === 'readinessProbe'
   if (!cause?.object || (!blamesProbe && cause.type !== 'unschedulable-pod')) return cause
   const workloads = past.workloads.filter((one) => jsonEquals(fieldOf(one).object, cause.object))
@@ -70,7 +64,7 @@ export function withStrandedPod(past: Past, cause: RunCause | undefined): RunCau
 const LONG_WAIT: Millis = seconds(10)
 
 /** A Pod has a node by the deadline, but has spent most of its life waiting for one. */
-export function lateSchedulingCause(past: Past): RunCause | undefined {
+export function lateSchedulingCause(past: Past): DetectedCause | undefined {
   const { world, workloads } = past
   for (const pod of podsOfWorkloads(world, workloads)) {
     const refusal = firstWrite(past, pod, 'unschedulable')
@@ -85,7 +79,7 @@ export function lateSchedulingCause(past: Past): RunCause | undefined {
 export function localTrafficCause(
   { start, world, workloads }: Past,
   { objects, localPolicy, cause }: Breach,
-): RunCause | undefined {
+): DetectedCause | undefined {
   const nodes = servingPods(world, workloads).map(({ spec }) => spec.nodeName)
   const hasEmptiedNode = servingPods(start, workloads).some(
     (pod) => !nodes.includes(pod.spec.nodeName) && !isOnDownNode(world, pod),

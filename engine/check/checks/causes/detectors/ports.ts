@@ -1,10 +1,10 @@
 /** Finds requests and probes that go to a port on which the Pods do not listen, or not yet. */
+
 import { controllerOf, keyOf } from '../../../../api/object.ts'
 import type { Pod, Service } from '../../../../api/types.generated.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { listeningPorts } from '../../../../diagnosis/requests/pods.ts'
-import { code } from '../../../../diagnosis/text/cause-text.ts'
 import {
   containerLink,
   podContainersOf,
@@ -13,68 +13,48 @@ import {
 import { getObject } from '../../../../etcd/store.ts'
 import { portNumber } from '../../../../node/kubelet/kuberuntime/container-ports.ts'
 import { unique } from '../../../../std/lists.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf, podField } from '../words/causes.ts'
+import { fieldOf, nameOf, podField } from '../words/causes.ts'
+import { type DetectedCause, detected, reasonsOfBoth } from '../words/detected-cause.ts'
 import { causeOfChain } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads, servingPods } from '../words/pods.ts'
-import { kindAndName, paragraph } from '../words/sentences.ts'
 
-export function changedPortCause({ start }: Past, { objects }: Breach): RunCause | undefined {
+export function changedPortCause({ start }: Past, { objects }: Breach): DetectedCause | undefined {
   const service = objects.find(({ kind }) => kind === 'Service') as Service | undefined
   if (!service) return undefined
   const before = getObject(storeOf(start), 'services', keyOf(service)) as Service | undefined
-  const title = kindAndName(service)
   for (const [index, { port, targetPort }] of (service.spec.ports ?? []).entries()) {
     const old = before?.spec.ports?.find((one) => one.port === port)?.targetPort
     if (old === undefined || old === targetPort) continue
-    return causeFrom(
-      'target-port-changed',
+    return detected(
+      { type: 'target-port-changed', service: nameOf(service), from: old, to: targetPort },
       fieldOf(service, 'spec', 'ports', index, 'targetPort'),
-      [
-        `The \`targetPort\` of ${title} changes from ${old} to ${targetPort}, where its running Pods do not listen.`,
-        'Keep the port. To move it, first give it a name in the Pods, and use that name as the `targetPort`.',
-        `${title}的\`targetPort\`从${old}改成了${targetPort}，而正在运行的Pod没有监听该端口。`,
-        '保持端口不变。如需更换，请先在Pod中为端口命名，再用该名称作为`targetPort`。',
-      ],
-      old,
     )
   }
   return undefined
 }
 
 /** A ready Pod has no open port. It is only starting if it, or another Pod of the same template, listens later in the run. */
-function latePortCause({ world, end, workloads }: Past): RunCause | undefined {
+function latePortCause({ world, end, workloads }: Past): DetectedCause | undefined {
   const pod = servingPods(world, workloads).find((one) => listeningPorts(world, one).length === 0)
   if (!pod) return undefined
   const [port] = podsOfWorkloads(end, workloads)
     .filter((one) => (controllerOf(one) ?? one.metadata).uid === (controllerOf(pod) ?? pod.metadata).uid)
     .flatMap((one) => listeningPorts(end, one))
   if (port === undefined) return undefined
-  const name = code(pod.metadata.name)
   const hasProbe = pod.spec.containers.some(({ readinessProbe }) => readinessProbe)
-  return causeFrom(
-    'ready-without-serving',
+  return detected(
+    { type: 'ready-while-starting', pod: pod.metadata.name, port, hasProbe },
     podField(world, pod, 'containers', 0, 'readinessProbe'),
-    [
-      `${name} counts as ready while its server is still starting, because ${hasProbe ? `its \`readinessProbe\` does not test port ${port}` : 'it has no `readinessProbe`'}.`,
-      `Use a \`readinessProbe\` on port ${port}, so that the Pod gets requests only once it listens.`,
-      `${name}的服务器还在启动，却已被视为就绪，因为${hasProbe ? `它的\`readinessProbe\`没有检测端口${port}` : '它没有`readinessProbe`'}。`,
-      `用\`readinessProbe\`检测端口${port}，让Pod在开始监听之后才接收请求。`,
-    ],
-    { tcpSocket: { port } },
   )
 }
 
 /** A Pod gets requests only because nothing tests it. Why it has no open port is left open. */
-function unprobedPodCause(world: World, pod: Pod): RunCause {
-  const name = code(pod.metadata.name)
-  return causeFrom('ready-without-serving', podField(world, pod, 'containers', 0, 'readinessProbe'), [
-    `${name} counts as ready although no program in it listens, because it has no \`readinessProbe\`.`,
-    'Add a `readinessProbe`, so that the Pod gets requests only once it listens. A `livenessProbe` does not hold them back.',
-    `${name}中还没有程序在监听，却已被视为就绪，因为它没有\`readinessProbe\`。`,
-    '添加`readinessProbe`，让Pod在开始监听之后才接收请求。`livenessProbe`不会拦住请求。',
-  ])
+function unprobedPodCause(world: World, pod: Pod): DetectedCause {
+  return detected(
+    { type: 'ready-without-probe', pod: pod.metadata.name },
+    podField(world, pod, 'containers', 0, 'readinessProbe'),
+  )
 }
 
 /** It prefers the Pod at which the request has failed. */
@@ -87,7 +67,7 @@ function unprobedClosedPod({ world, workloads }: Past, { objects }: Breach): Pod
 }
 
 /** A rollout may replace a Pod before its server has started. The Pods that come after it then show that the program does listen. */
-function replacedEarlyCause(past: Past, breach: Breach): RunCause | undefined {
+function replacedEarlyCause(past: Past, breach: Breach): DetectedCause | undefined {
   const { world, end } = past
   const pod = unprobedClosedPod(past, breach)
   if (!pod) return undefined
@@ -100,7 +80,7 @@ function replacedEarlyCause(past: Past, breach: Breach): RunCause | undefined {
 }
 
 /** A container that has just been restarted has no open port, but the run shows which ones it had before its liveness probe failed. */
-function misdirectedProbeCause({ start, world, writes }: Past): RunCause | undefined {
+function misdirectedProbeCause({ start, world, writes }: Past): DetectedCause | undefined {
   const kill = writes.findLast(({ detail }) => detail.type === 'container-stopped' && detail.killedFor === 'liveness')
   if (kill?.detail.type !== 'container-stopped') return undefined
   const { container: name } = kill.detail
@@ -117,16 +97,12 @@ function misdirectedProbeCause({ start, world, writes }: Past): RunCause | undef
 }
 
 /** The diagnosis sees one instant, at which a port is closed. The rest of the run may show why, or why requests went there. */
-export function withPortHistory(past: Past, breach: Breach, cause: RunCause): RunCause {
+export function withPortHistory(past: Past, breach: Breach, cause: DetectedCause): DetectedCause {
   if (cause.type === 'pod-port-closed') return latePortCause(past) ?? replacedEarlyCause(past, breach) ?? cause
   if (cause.type !== 'probe-ends-slow-start') return cause
   const misdirected = misdirectedProbeCause(past)
   const pod = breach.type === 'requests' ? unprobedClosedPod(past, breach) : undefined
   if (misdirected || !pod) return misdirected ?? cause
   const unprobed = unprobedPodCause(past.world, pod)
-  return {
-    ...cause,
-    sentence: paragraph(unprobed.sentence, cause.sentence),
-    cure: paragraph(unprobed.cure, cause.cure),
-  }
+  return { ...cause, ...reasonsOfBoth(unprobed, cause) }
 }

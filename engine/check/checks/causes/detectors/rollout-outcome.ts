@@ -5,11 +5,10 @@ import { replay } from '../../../../cluster/history.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { type Millis, minutes, seconds } from '../../../../std/time.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
+import { type DetectedCause, detailOf, precededBy } from '../words/detected-cause.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { servingPods } from '../words/pods.ts'
-import { paragraph, say } from '../words/sentences.ts'
 import { diagnosedTrafficCause } from './traffic.ts'
 
 const INTERVAL: Millis = seconds(10)
@@ -25,22 +24,19 @@ function worldAfterRollout({ start, world }: Past, workload: KubeObject): World 
   return later
 }
 
-const LASTS = say('The failure will outlast the rollout.', '滚动更新结束后，故障仍会持续。')
-
 /** A Service that does not fit the new Pods outranks what has cost the first request. A fix may need the remedies of both. */
-export function withRolloutOutcome(past: Past, { type, objects }: Breach, first: RunCause): RunCause {
+export function withRolloutOutcome(past: Past, { type, objects }: Breach, first: DetectedCause): DetectedCause {
   const services = objects.filter(({ kind }) => kind === 'Service')
   const stop = past.writes.findLast(({ detail }) => detail.type === 'pod-terminated')
   const isStoppedByRollout = stop?.detail.type === 'pod-terminated' && stop.detail.reason === 'Rollout'
   if (type !== 'requests' || !isStoppedByRollout || first.object?.kind === 'Service') return first
   // A measurement of traffic names no Service.
-  const causeIn = (world: World): RunCause | undefined =>
+  const causeIn = (world: World): DetectedCause | undefined =>
     services.length > 0 ? diagnosedCause(world, services) : diagnosedTrafficCause({ ...past, world })
   const lasting = causeIn(worldAfterRollout(past, topWorkloadOf(stop.before, stop.object)))
   if (lasting?.object?.kind !== 'Service' || causeIn(past.start)?.type === lasting.type) return first
   return {
-    ...lasting,
+    ...precededBy(lasting, detailOf({ type: 'outlasts-rollout' })),
     ...(first.outage && { outage: first.outage }),
-    sentence: paragraph(LASTS, lasting.sentence),
   }
 }

@@ -10,21 +10,19 @@ import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { labelsText } from '../../../../diagnosis/requests/pods.ts'
-import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { jsonAtPath, jsonListAt } from '../../../../std/json-value.ts'
 import { isReadyReplica } from '../../../deploy/monitor/workload.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf, setTo } from '../words/causes.ts'
+import { fieldOf, nameOf, setTo } from '../words/causes.ts'
+import { type DetectedCause, detailOf, detected, followedBy } from '../words/detected-cause.ts'
 import { causeOfChain, diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { objectsTitled } from '../words/requests.ts'
-import { kindAndName, paragraph, say } from '../words/sentences.ts'
 import { outageCause } from './outages.ts'
 
 /** For a workload that no budget covers: one that covers no Pod at all was probably meant for it. */
-export function unmatchedBudgetCause(world: World, workload: KubeObject): RunCause | undefined {
+export function unmatchedBudgetCause(world: World, workload: KubeObject): DetectedCause | undefined {
   const { name, namespace = 'default' } = workload.metadata
   const budget = (listObjects(storeOf(world), 'poddisruptionbudgets.policy') as readonly PodDisruptionBudget[]).find(
     ({ metadata, status }) =>
@@ -32,17 +30,13 @@ export function unmatchedBudgetCause(world: World, workload: KubeObject): RunCau
   )
   const cause = budget && diagnosedCause(world, [budget])
   if (!budget || cause?.type !== 'budget-selects-no-pod') return undefined
-  const title = kindAndName(workload)
-  const labels = code(labelsText((workload as Deployment).spec.template?.metadata?.labels))
-  const consequence = say(
-    `So no budget holds back the evictions of ${title}, whose Pods have ${labels} and are in the namespace ${code(namespace)}.`,
-    `${title}的Pod带有${labels}，位于命名空间${code(namespace)}，对它们的驱逐因此不受任何预算限制。`,
-  )
+  const labels = labelsText((workload as Deployment).spec.template?.metadata?.labels)
+  const consequence = detailOf({ type: 'evictions-unguarded', workload: nameOf(workload), labels, namespace })
   const edit =
     budget.metadata.namespace === namespace
       ? setTo(fieldOf(budget, 'spec', 'selector'), jsonAtPath(workload, 'spec', 'selector'))
       : setTo(fieldOf(budget, 'metadata', 'namespace'), namespace)
-  return { ...cause, sentence: paragraph(cause.sentence, consequence), edits: [[edit]] }
+  return { ...followedBy(cause, consequence), edits: [[edit]] }
 }
 
 /** Those that target a workload, or have its name and may be meant to. */
@@ -53,7 +47,7 @@ export const intendedAutoscalersOf = ({ world, workloads }: Past): readonly Kube
     ),
   )
 
-export const brokenAutoscalerCause = (past: Past): RunCause | undefined =>
+export const brokenAutoscalerCause = (past: Past): DetectedCause | undefined =>
   diagnosedCause(past.world, intendedAutoscalersOf(past))
 
 /** In percent. If the use stays below these during an overload, the metric is wrong, and not its target. */
@@ -68,50 +62,31 @@ function lowerTargets(world: World, { object }: IncidentCause, resource: string,
 }
 
 /** Adds what the autoscaler measured, and the requests of which that is a share. */
-export function idleAutoscalerCause(world: World, found: IncidentCause): RunCause | undefined {
+export function idleAutoscalerCause(world: World, found: IncidentCause): DetectedCause | undefined {
   const cause = outageCause(world, found)
   const utilization = found.cause.type === 'autoscaler-idle' ? found.cause.utilizations[0] : undefined
   if (!cause || !utilization) return cause
   const { resource, highest, target } = utilization
   const [pod] = podsOfWorkloads(world, objectsTitled(world, [found.subject]))
-  const requests = (pod?.spec.containers ?? []).map(({ name, resources }) =>
-    code(`${name}: ${resources?.requests?.[resource] ?? 0}`),
+  const requests = (pod?.spec.containers ?? []).map(
+    ({ name, resources }) => `${name}: ${resources?.requests?.[resource] ?? 0}`,
   )
-  const sentence = paragraph(
-    cause.sentence,
-    say(
-      `The use of ${code(resource)} peaks at ${highest}% of the requests, and the target is ${target}%.`,
-      `${code(resource)}用量最高为请求量的${highest}%，而目标值是${target}%。`,
-    ),
-    requests.length > 1 &&
-      say(
-        `The requests of all containers count, even of idle ones: ${requests.join(', ')}.`,
-        `所有容器的请求量都会计入，空闲的容器也不例外：${requests.join('、')}。`,
-      ),
-  )
-  return { ...cause, sentence, edits: lowerTargets(world, found, resource, highest) }
+  const measured = detailOf({ type: 'utilization-below-target', resource, highest, target, requests })
+  return { ...followedBy(cause, measured), edits: lowerTargets(world, found, resource, highest) }
 }
 
-export function unreadyEndpointCause({ world, workloads }: Past, { objects }: Breach): RunCause | undefined {
+export function unreadyEndpointCause({ world, workloads }: Past, { objects }: Breach): DetectedCause | undefined {
   const service = objects.find((one) => one.kind === 'Service' && (one as Service).spec.publishNotReadyAddresses)
   const serving = servingPods(world, workloads).length
   if (!service || serving === 0 || serving === podsOfWorkloads(world, workloads).length) return undefined
-  const setting = 'publishNotReadyAddresses: true'
-  return causeFrom(
-    'unready-addresses-published',
+  return detected(
+    { type: 'unready-addresses-published', service: nameOf(service) },
     fieldOf(service, 'spec', 'publishNotReadyAddresses'),
-    [
-      `${kindAndName(service)} has ${code(setting)}, so it also sends requests to Pods that are not ready.`,
-      'Remove that field from the Service that clients use.',
-      `${kindAndName(service)}设置了${code(setting)}，因此也会把请求发给未就绪的Pod。`,
-      '从客户端使用的Service中去掉该字段。',
-    ],
-    undefined,
   )
 }
 
 /** Requests fail at a Pod that shares only its labels with the servers, so no probe or hook of its own would help. */
-export function foreignEndpointCause({ world, workloads }: Past): RunCause | undefined {
+export function foreignEndpointCause({ world, workloads }: Past): DetectedCause | undefined {
   const concerned = podsOfWorkloads(world, workloads)
   for (const service of listObjects(storeOf(world), 'services') as readonly Service[]) {
     const pods = selectedPods(world, service).filter(isReadyReplica)

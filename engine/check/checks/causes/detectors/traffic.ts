@@ -1,21 +1,18 @@
 /** Finds why requests failed or were slow, from what the traffic of a run has measured. */
 
-import { titleCode } from '../../../../diagnosis/causes/outages/wording.ts'
 import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
-import { counted } from '../../../../std/plural.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { workloadOfObject } from '../../run/pod-workload.ts'
 import { blockedProxyCause } from '../breaches/blocked-proxy.ts'
 import { denialCause } from '../breaches/connections.ts'
-import { causeFrom, containerField, fieldOf, likely, setTo } from '../words/causes.ts'
+import { containerField, fieldOf, setTo } from '../words/causes.ts'
+import { type DetectedCause, detected, likely, precededBy } from '../words/detected-cause.ts'
 import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Past } from '../words/model.ts'
 import { podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { objectsTitled } from '../words/requests.ts'
-import { paragraph } from '../words/sentences.ts'
 import { excessLossCause } from './losses.ts'
 import { outageCause } from './outages.ts'
 import { untestedReleaseCause } from './probes.ts'
@@ -28,60 +25,47 @@ export const worstStageOf = (spread: Spread | undefined, until: Millis): Request
     .filter((stage): stage is RequestStage => stage.type === 'requests' && stage.at <= until)
     .sort((one, other) => other.failed - one.failed || other.latency - one.latency)[0]
 
-function capacityCause(past: Past, stage: RequestStage | undefined): RunCause | undefined {
+function capacityCause(past: Past, stage: RequestStage | undefined): DetectedCause | undefined {
   if (!stage?.load || stage.load.rate <= stage.load.capacity || stage.load.capacity <= 0) return undefined
   const { rate, capacity, pods } = stage.load
   const enough = Math.floor((rate / capacity) * pods) + 1
-  const title = titleCode(stage.cause.subject)
   const [workload] = objectsTitled(past.start, [stage.cause.subject])
   const away = servingPods(past.start, workload ? [workload] : []).length - pods
-  const cause = causeFrom('too-little-capacity', workload && fieldOf(workload, 'spec', 'replicas'), [
-    `${title} has too little capacity${away > 0 ? ` with ${counted(away, 'Pod')} unavailable` : ''}: this load needs about ${enough} Pods, and it is served by ${pods}.`,
-    away > 0
-      ? `Run at least ${enough + away} replicas, so that the remaining Pods can carry the load.`
-      : `Run at least ${enough} replicas, or let a HorizontalPodAutoscaler add them.`,
-    `${away > 0 ? `失去${away}个Pod后，` : ''}${title}的容量不足：当前负载大约需要${enough}个Pod，实际只有${pods}个。`,
-    away > 0
-      ? `至少运行${enough + away}个副本，让剩下的Pod也能承受负载。`
-      : `至少运行${enough}个副本，或让HorizontalPodAutoscaler自动扩容。`,
-  ])
+  const cause = detected(
+    {
+      type: 'too-little-capacity',
+      server: stage.cause.subject,
+      servingPods: pods,
+      neededPods: enough,
+      unavailablePods: away,
+    },
+    workload && fieldOf(workload, 'spec', 'replicas'),
+  )
   const deeper = away > 0 ? excessLossCause(past, enough) : brokenAutoscalerCause(past)
-  return deeper
-    ? { ...deeper, sentence: paragraph(cause.sentence, deeper.sentence) }
-    : { ...cause, enoughReplicas: enough + Math.max(0, away) }
+  return deeper ? precededBy(deeper, cause) : { ...cause, enoughReplicas: enough + Math.max(0, away) }
 }
 
 /** More Pods of a server whose workers wait for another would only send that one more calls. */
-function slowDependencyCause({ world }: Past, stage: RequestStage | undefined): RunCause | undefined {
+function slowDependencyCause({ world }: Past, stage: RequestStage | undefined): DetectedCause | undefined {
   const awaited = stage?.load?.awaited
   if (!awaited || awaited.subject === stage.cause.subject) return undefined
   const [workload] = objectsTitled(world, [awaited.subject])
-  const caller = titleCode(stage.cause.subject)
-  const server = titleCode(awaited.subject)
-  return causeFrom('slow-dependency', workload && fieldOf(workload), [
-    `The workers of ${caller} wait for ${server}, which is slow, so none is left for other requests.`,
-    `Give the calls to ${server} a short timeout, or workers of their own.`,
-    `${caller}的工作线程都在等待响应缓慢的${server}，无法处理其他请求。`,
-    `为对${server}的调用设置较短的超时时间，或使用单独的工作线程。`,
-  ])
+  return detected(
+    { type: 'slow-dependency', caller: stage.cause.subject, server: awaited.subject },
+    workload && fieldOf(workload),
+  )
 }
 
 /** Nothing in the cluster delays the requests, but one server needs that long for each. */
-export function slowServerCause({ start, world }: Past, spread: Spread | undefined): RunCause | undefined {
+export function slowServerCause({ start, world }: Past, spread: Spread | undefined): DetectedCause | undefined {
   const { reason, subject = '' } = worstStageOf(spread, world.now - start.now)?.cause ?? {}
   if (reason !== 'slow-server') return undefined
   const [workload] = objectsTitled(world, [subject])
-  const server = titleCode(subject)
-  return causeFrom('slow-server', workload && fieldOf(workload), [
-    `${server} takes too long for each request, so more replicas would not help.`,
-    `Make ${server} faster, or let its callers do without it after a short timeout.`,
-    `${server}处理每个请求的时间太长，增加副本也无济于事。`,
-    `加快${server}的处理速度，或让调用方在较短的超时后不再依赖它。`,
-  ])
+  return detected({ type: 'slow-server', server: subject }, workload && fieldOf(workload))
 }
 
 /** The run may show more about a cause than the diagnosis of its traffic does. */
-function incidentCause(past: Past, found: IncidentCause): RunCause | undefined {
+function incidentCause(past: Past, found: IncidentCause): DetectedCause | undefined {
   const { world } = past
   const { type } = found.cause
   const [workload] = objectsTitled(world, [found.subject])
@@ -92,7 +76,7 @@ function incidentCause(past: Past, found: IncidentCause): RunCause | undefined {
   )
 }
 
-export function diagnosedTrafficCause({ world }: Past): RunCause | undefined {
+export function diagnosedTrafficCause({ world }: Past): DetectedCause | undefined {
   const blocked = blockedProxyCause(world, world.traffic?.sources.map(({ source }) => source) ?? [])
   if (blocked) return blocked
   const chains = lastingChains(world, { type: 'traffic' })
@@ -102,7 +86,7 @@ export function diagnosedTrafficCause({ world }: Past): RunCause | undefined {
 /** No lost Pod explains these. */
 const ROUTING_REASONS: readonly unknown[] = ['denied', 'no-route', 'unknown-host']
 
-export function trafficCause(past: Past, spread: Spread | undefined): RunCause | undefined {
+export function trafficCause(past: Past, spread: Spread | undefined): DetectedCause | undefined {
   const stage = worstStageOf(spread, past.world.now - past.start.now)
   // The causes of a spread are those of the whole run, whose worst part may come after the violation.
   if (!stage && worstStageOf(spread, Number.POSITIVE_INFINITY)) return undefined
@@ -125,7 +109,10 @@ export function trafficCause(past: Past, spread: Spread | undefined): RunCause |
 const LONG_TIMEOUT_SECONDS = 10
 
 /** Only the traffic shows why a probe failed in a container that had started well. */
-export function slowProbeCause({ start, world, workloads }: Past, spread: Spread | undefined): RunCause | undefined {
+export function slowProbeCause(
+  { start, world, workloads }: Past,
+  spread: Spread | undefined,
+): DetectedCause | undefined {
   const stage = spread?.stages.find(({ type, at }) => type === 'probe-failed' && at <= world.now - start.now)
   if (stage?.type !== 'probe-failed' || !stage.cause) return undefined
   const pod = podsOfWorkloads(world, workloads).find((one) => workloadOfObject(world, one) === stage.workload)

@@ -7,10 +7,9 @@ import { listObjects } from '../../../../etcd/store.ts'
 import { isByName, type NameEdge } from '../../../../links/edge.ts'
 import { dataKeysOf } from '../../../../links/resolve.ts'
 import { edgesFrom } from '../../../../links/table.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf } from '../words/causes.ts'
+import { fieldOf, nameOf } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Past } from '../words/model.ts'
-import { kindAndName } from '../words/sentences.ts'
 
 const edgeTo = (source: KubeObject, { kind, metadata }: KubeObject): NameEdge | undefined =>
   edgesFrom(source)
@@ -36,8 +35,8 @@ const otherVersionsOf = (world: World, config: KubeObject): readonly KubeObject[
 const isUsed = (world: World, config: KubeObject): boolean =>
   listObjects(storeOf(world), 'pods', config.metadata.namespace).some((pod) => edgeTo(pod, config))
 
-/** It has no edit, because the new name would be wrong in the manifests that are deployed before the step. */
-export function unusedConfigCause({ start, world, workloads, edits }: Past): RunCause | undefined {
+/** For example, a step creates the ConfigMap `site-v2`, and the Deployment still mounts `site`. */
+export function unusedConfigCause({ start, world, workloads, edits }: Past): DetectedCause | undefined {
   const unused = edits
     .filter(({ type, object }) => type === 'created' && ['ConfigMap', 'Secret'].includes(object.kind))
     .map(({ object }) => object)
@@ -48,13 +47,10 @@ export function unusedConfigCause({ start, world, workloads, edits }: Past): Run
     for (const old of otherVersionsOf(start, config)) {
       const workload = neighbours.find((one) => edgeTo(one, old))
       if (!workload) continue
-      const title = kindAndName(workload)
-      return causeFrom('new-config-unused', fieldOf(workload, ...edgeTo(workload, old)!.path), [
-        `A step has created ${kindAndName(config)}, but no Pod uses it. ${title} still names ${kindAndName(old)}, which has the same keys.`,
-        `Name ${kindAndName(config)} in the Pod template of ${title}, in the step that creates it.`,
-        `一个步骤创建了${kindAndName(config)}，但没有Pod使用它。${title}仍然引用具有相同键的${kindAndName(old)}。`,
-        `在创建${kindAndName(config)}的步骤中，让${title}的Pod模板引用它。`,
-      ])
+      return detected(
+        { type: 'new-config-unused', workload: nameOf(workload), newConfig: nameOf(config), oldConfig: nameOf(old) },
+        fieldOf(workload, ...edgeTo(workload, old)!.path),
+      )
     }
   }
   return undefined

@@ -4,21 +4,18 @@ import { isDeleting, type KubeObject } from '../../../../api/object.ts'
 import type { Deployment, Pod, StatefulSet } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
+import { USUAL_WAIT_SECONDS } from '../../../../diagnosis/causes/runs/delays.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
-import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { instantOf, seconds } from '../../../../std/time.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { causeFrom, fieldOf, type ObjectField, podField } from '../words/causes.ts'
+import { fieldOf, nameOf, type ObjectField, podField } from '../words/causes.ts'
+import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Past } from '../words/model.ts'
 import { isOnDownNode, isOnLostNode, podsOfWorkloads } from '../words/pods.ts'
-import { kindAndName, settingText } from '../words/sentences.ts'
-
-/** A wait of up to this many seconds is ordinary. */
-const USUAL_WAIT = 30
-const SHORT_WAIT = 5
+import { settingText } from '../words/sentences.ts'
 
 function longWaitOf(world: World, pod: Pod, workload: KubeObject): ObjectField | undefined {
-  const ifLong = (field: ObjectField, value = 0): ObjectField | undefined => (value > USUAL_WAIT ? field : undefined)
+  const ifLong = (field: ObjectField, value = 0): ObjectField | undefined =>
+    value > USUAL_WAIT_SECONDS ? field : undefined
   const { spec, status } = workload as Deployment
   if (isDeleting(pod))
     return workload.kind === 'StatefulSet' || spec.strategy?.type === 'Recreate'
@@ -39,41 +36,21 @@ function longWaitOf(world: World, pod: Pod, workload: KubeObject): ObjectField |
     .find(Boolean)
 }
 
-export function waitCause({ world, workloads }: Past): RunCause | undefined {
+export function waitCause({ world, workloads }: Past): DetectedCause | undefined {
   for (const pod of podsOfWorkloads(world, workloads)) {
     const workload = topWorkloadOf(world, pod)
-    const title = kindAndName(workload)
     const wait = isOnDownNode(world, pod) || isOnLostNode(world, pod) ? undefined : longWaitOf(world, pod, workload)
     const setting = wait && settingText(world, workload, wait.field)
-    if (setting)
-      return causeFrom(
-        'long-wait',
-        wait,
-        [
-          `At the deadline, ${title} is still waiting because of ${code(setting)}.`,
-          'Shorten that wait, or allow more time with `within`.',
-          `期限到来时，${title}仍因${code(setting)}而在等待。`,
-          '缩短这段等待，或用`within`放宽期限。',
-        ],
-        USUAL_WAIT,
-        SHORT_WAIT,
-      )
+    if (setting) return detected({ type: 'long-wait', workload: nameOf(workload), setting }, wait)
     const { spec, status } = workload as StatefulSet
     if (
       spec.podManagementPolicy === 'OrderedReady' &&
       !reportsReady(pod) &&
       (status?.replicas ?? 0) < (spec.replicas ?? 1)
     )
-      return causeFrom(
-        'ordered-start',
+      return detected(
+        { type: 'ordered-start', workload: nameOf(workload), unreadyPod: pod.metadata.name },
         fieldOf(workload, 'spec', 'podManagementPolicy'),
-        [
-          `${title} starts its Pods one at a time, and the next is waiting until ${code(pod.metadata.name)} is ready.`,
-          'If their order does not matter, create the StatefulSet with `podManagementPolicy: Parallel`.',
-          `${title}逐个启动Pod，下一个要等${code(pod.metadata.name)}就绪。`,
-          '如果启动顺序无关紧要，请在创建StatefulSet时设置`podManagementPolicy: Parallel`。',
-        ],
-        'Parallel',
       )
   }
   return undefined

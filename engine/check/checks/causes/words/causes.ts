@@ -1,18 +1,16 @@
-/** Builds the cause of a broken run from its type, its field, its words and its edits. */
+/** Names the object and the field in which a cause lies, and builds the edits that change that field. */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import { kindOfObject, resourceNameOf } from '../../../../api/schema-table.ts'
 import type { Container, Pod } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
+import type { NamedObject } from '../../../../diagnosis/causes/runs/definition.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { fieldInWorkload } from '../../../../diagnosis/model/pod-owner.ts'
 import { type ObjectReference, referenceTo } from '../../../../diagnosis/model/subject.ts'
 import { type JsonValue, jsonListAt } from '../../../../std/json-value.ts'
 import { distinctBy } from '../../../../std/lists.ts'
-import type { Sentence } from '../../../model/runs/recorded-run.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
-import { say, zh } from './sentences.ts'
 
 /** A field to change. It need not exist yet. */
 export interface ObjectField {
@@ -54,21 +52,5 @@ export function appendTo(object: KubeObject, list: FieldPath, item: unknown): Ed
 export const distinctEdits = (edits: readonly Edit[]): readonly Edit[] =>
   distinctBy(edits, (edit) => JSON.stringify(edit))
 
-/** @param values Each is a value of the blamed field that may cure it. */
-export const causeFrom = (
-  type: RunCause['type'],
-  blamed: ObjectField | undefined,
-  [statement, cure, chineseStatement, chineseCure]: readonly [string, string, string, string],
-  ...values: readonly unknown[]
-): RunCause => ({
-  type,
-  ...blamed,
-  sentence: say(statement, chineseStatement),
-  cure: say(cure, chineseCure),
-  edits: blamed ? values.map((value) => [setTo(blamed, value)]) : [],
-})
-
-export const likely = (cause: RunCause | undefined): RunCause | undefined => cause && { ...cause, isLikely: true }
-
-export const statedCause = ({ sentence, isLikely }: RunCause): Sentence =>
-  isLikely ? say(`Likely cause: ${sentence.en}`, `可能的原因：${zh(sentence)}`) : sentence
+/** Only what a sentence needs to name the object. */
+export const nameOf = ({ kind, metadata: { name } }: KubeObject): NamedObject => ({ kind, name })

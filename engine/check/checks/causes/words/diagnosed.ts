@@ -1,4 +1,4 @@
-/** Turns an answer of the diagnosis, which has both languages, into the cause of a broken run. */
+/** Turns an answer of the diagnosis into the cause of a broken run. */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { World } from '../../../../cluster/world.ts'
@@ -8,10 +8,8 @@ import type { ObjectReference, Subject } from '../../../../diagnosis/model/subje
 import { diagnosisPart } from '../../../../diagnosis/part.ts'
 import type { Proposal } from '../../../../diagnosis/remedies/proposal.ts'
 import { jsonEquals } from '../../../../std/json-value.ts'
-import type { Sentence } from '../../../model/runs/recorded-run.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { fieldOf, setTo } from './causes.ts'
-import { NO_WORDS, paragraph, say, zh } from './sentences.ts'
+import { becauseOf, type DetectedCause, followedBy } from './detected-cause.ts'
 
 const isEdit = (step: Proposal[number]): step is Edit => ['set', 'add', 'delete'].includes(step.type)
 
@@ -30,28 +28,16 @@ const longerDeadlines = ({ cause, object, field }: Link): readonly (readonly Edi
     ? DEADLINE_FACTORS.map((factor) => [setTo({ object, field }, cause.seconds * factor)])
     : []
 
-/** The rules of a policy are too long to be drawn. */
-function effectOf({ cause }: Link): Sentence | undefined {
-  if (!('policy' in cause && 'direction' in cause)) return undefined
-  const port = 'port' in cause ? say(` to port ${cause.port}`, `发往端口${cause.port}的`) : NO_WORDS
-  const direction = cause.direction === 'Egress' ? '出站' : '入站'
-  return say(`blocks ${cause.direction.toLowerCase()}${port.en}`, `阻止${zh(port)}${direction}流量`)
-}
-
-export function causeOfChain(world: World, chain: Chain): RunCause {
-  const english = diagnosisPart().answerOf(chain, 'en')
-  const chinese = diagnosisPart().answerOf(chain, 'zh-cn')
+export function causeOfChain(world: World, chain: Chain): DetectedCause {
   const { cause, object, field } = rootOf(chain)
-  const sentence = say(english.cause, chinese.cause)
+  const reason = { source: 'diagnosis', chain } as const
   return {
     type: cause.type,
     object,
     field,
-    sentence,
+    ...becauseOf(reason),
     // An exit code says little without the line of the log.
-    ...(cause.type === 'container-crashes' && { gist: sentence }),
-    effect: effectOf(rootOf(chain)),
-    cure: english.fix && chinese.fix ? say(english.fix, chinese.fix) : undefined,
+    ...(cause.type === 'container-crashes' && { gist: reason }),
     edits: [...editsFor(world, chain), ...longerDeadlines(rootOf(chain))],
   }
 }
@@ -78,7 +64,7 @@ export function diagnosedCause(
   world: World,
   objects: readonly KubeObject[],
   excused: readonly KubeObject[] = [],
-): RunCause | undefined {
+): DetectedCause | undefined {
   const chainsOf = (object: ObjectReference): readonly Chain[] => lastingChains(world, { type: 'object', object })
   const excusedRoots = referencesTo(excused).flatMap(chainsOf).map(rootOf)
   const isExcused = ({ cause, object }: Link): boolean =>
@@ -90,17 +76,17 @@ export function diagnosedCause(
     // A lack of room stops a rollout only if no old Pod may make way, so either can be changed.
     const surge = others.find((other) => rootOf(other).cause.type === 'rollout-needs-spare-room')
     if (!surge) return cause
-    const { sentence, edits = [] } = causeOfChain(world, surge)
-    return { ...cause, sentence: paragraph(cause.sentence, sentence), edits: [...edits, ...(cause.edits ?? [])] }
+    const ofSurge = causeOfChain(world, surge)
+    return { ...followedBy(cause, ofSurge), edits: [...(ofSurge.edits ?? []), ...(cause.edits ?? [])] }
   }
   return undefined
 }
 
 /** Removing its field ends each of these. */
-const HOLDS: readonly RunCause['type'][] = ['observed-update-held', 'observed-paused', 'observed-suspended']
+const HOLDS: readonly DetectedCause['type'][] = ['observed-update-held', 'observed-paused', 'observed-suspended']
 
 /** They are no faults, but each keeps something from happening. */
-const BLOCKING_STATES: readonly RunCause['type'][] = [
+const BLOCKING_STATES: readonly DetectedCause['type'][] = [
   ...HOLDS,
   'observed-node-skipped',
   'observed-autoscaler-limited',
@@ -110,7 +96,7 @@ const BLOCKING_STATES: readonly RunCause['type'][] = [
   'app-variable-outdated',
 ]
 
-export function observationCause(world: World, objects: readonly KubeObject[]): RunCause | undefined {
+export function observationCause(world: World, objects: readonly KubeObject[]): DetectedCause | undefined {
   const chain = diagnosisPart()
     .observationsOf(world, referencesTo(objects))
     .find((one) => BLOCKING_STATES.includes(rootOf(one).cause.type))

@@ -5,10 +5,10 @@ import type { World } from '../../../../cluster/world.ts'
 import type { ImageSettings } from '../../../../images/registry/image-settings.ts'
 import type { TrafficPolicyField } from '../../../../traffic/graph.ts'
 import type { Moment, MomentSubject, Sentence } from '../../../model/runs/recorded-run.ts'
-import type { RunCause } from '../../../model/runs/run-cause.ts'
 import type { Step } from '../../file/check-file.ts'
 import type { ChangeDetail } from '../../verdicts/timeline/changes.ts'
 import type { ObjectField } from './causes.ts'
+import type { DetectedCause } from './detected-cause.ts'
 
 export interface Scene {
   readonly sentence: Sentence
@@ -31,7 +31,7 @@ export interface Breach extends Scene {
   /** Those that it is about. By default, all that the expectation involves. */
   readonly objects: readonly KubeObject[]
   /** What this state alone gives as the cause. The history of the run may give a better one. */
-  readonly cause?: RunCause | undefined
+  readonly cause?: DetectedCause | undefined
   /** The part of `sentence` that says what is the case, without what is required. */
   readonly fact?: Sentence
   /** The fields that decide, the main one first. */

@@ -3,16 +3,15 @@
 import { type KubeObject, keyFor } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
+import { listText, timeSpanText } from '../../../../diagnosis/causes/runs/phrases.ts'
 import type { ObjectReference } from '../../../../diagnosis/model/subject.ts'
 import { code, named } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import { fieldPathText } from '../../../../std/field-path.ts'
 import { flowYaml } from '../../../../std/flow-yaml.ts'
 import type { JsonObject } from '../../../../std/json-value.ts'
-import { distinctBy, unique } from '../../../../std/lists.ts'
+import { distinctBy } from '../../../../std/lists.ts'
 import { getOwn } from '../../../../std/own.ts'
-import { counted } from '../../../../std/plural.ts'
-import { joinWords } from '../../../../std/sentences.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { MomentSubject, Sentence } from '../../../model/runs/recorded-run.ts'
 import { credentialMask } from '../../explain/mask-credentials.ts'
@@ -38,14 +37,7 @@ export function paragraph(...optional: readonly (Sentence | false | undefined)[]
   return say(sentences.map(({ en }) => en).join(' '), sentences.map(zh).join(''))
 }
 
-export const MAX_LISTED = 3
-
-export function shortList(items: readonly string[]): Sentence {
-  const all = unique(items)
-  if (all.length <= MAX_LISTED) return say(joinWords(all, 'and'), all.join('、'))
-  const shown = all.slice(0, MAX_LISTED - 1)
-  return say(`${shown.join(', ')} and ${all.length - shown.length} more`, `${shown.join('、')}等（共${all.length}个）`)
-}
+export const shortList = (items: readonly string[]): Sentence => say(listText(items, 'en'), listText(items, 'zh-cn'))
 
 export const nameList = (names: readonly string[]): Sentence => shortList(names.toSorted().map(code))
 
@@ -55,15 +47,7 @@ export const objectList = (objects: readonly KubeObject[]): Sentence =>
 /** ``Deployment `web` `` */
 export const kindAndName = ({ kind, metadata: { name } }: KubeObject): string => named({ kind, name })
 
-export function timeSpan(time: Millis): Sentence {
-  if (time < 1000) return say('less than a second', '不到1秒')
-  const seconds = Math.round(time / 1000)
-  if (seconds < 120 && seconds !== 60) return say(counted(seconds, 'second'), `${seconds}秒`)
-  const [size, unit, chineseUnit] = seconds < 7200 ? [60, 'minute', '分钟'] : [3600, 'hour', '小时']
-  const count = Math.round(seconds / size)
-  const exact = say(counted(count, unit), `${count}${chineseUnit}`)
-  return seconds % size === 0 ? exact : say(`about ${exact.en}`, `约${zh(exact)}`)
-}
+export const timeSpan = (time: Millis): Sentence => say(timeSpanText(time, 'en'), timeSpanText(time, 'zh-cn'))
 
 export function subjectAt(
   { kind, namespace = 'default', name }: Omit<ObjectReference, 'resource'>,

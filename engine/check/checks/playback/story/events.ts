@@ -4,6 +4,7 @@ import { controllerOf, type KubeObject, keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import { allPods } from '../../../../cluster/world.ts'
 import { shortTitle, statusCondition } from '../../../../conditions/functions/objects.ts'
+import { MAX_LISTED } from '../../../../diagnosis/causes/runs/phrases.ts'
 import { clusterNodes } from '../../../../diagnosis/lookup/cluster-state.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import type { PodTermination } from '../../../../diagnosis/outages/traffic/stages.ts'
@@ -19,7 +20,6 @@ import type { Past, PastAction, PastWrite, StepEdit, StoryMoment } from '../../c
 import { firstWrite, isOnLostNode, podsHitBy, servingPods, troubledPods } from '../../causes/words/pods.ts'
 import {
   kindAndName,
-  MAX_LISTED,
   nameList,
   objectList,
   paragraph,

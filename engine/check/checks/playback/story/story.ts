@@ -18,10 +18,10 @@ import type { Cure, Sentence } from '../../../model/runs/recorded-run.ts'
 import type { RunCause } from '../../../model/runs/run-cause.ts'
 import { type ExplainedRun, explainRun, involvedIn, type RunFailure } from '../../causes/find-cause.ts'
 import type { PastWatch } from '../../causes/watch.ts'
-import { statedCause } from '../../causes/words/causes.ts'
 import type { Breach, Past, StoryMoment } from '../../causes/words/model.ts'
 import { placementSentence, podsHitBy, podsOfWorkloads, servingPods, troubledPods } from '../../causes/words/pods.ts'
 import { stageSentence } from '../../causes/words/requests.ts'
+import { statedCause } from '../../causes/words/run-cause.ts'
 import {
   fieldSubject,
   kindAndName,

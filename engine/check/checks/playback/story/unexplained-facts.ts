@@ -4,12 +4,13 @@
  */
 
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
+import { MAX_LISTED } from '../../../../diagnosis/causes/runs/phrases.ts'
 import { code, named } from '../../../../diagnosis/text/cause-text.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import type { Breach, Past, StoryMoment } from '../../causes/words/model.ts'
 import { firstWrite } from '../../causes/words/pods.ts'
-import { MAX_LISTED, objectList, paragraph, say, timeSpan, zh } from '../../causes/words/sentences.ts'
+import { objectList, paragraph, say, timeSpan, zh } from '../../causes/words/sentences.ts'
 
 /**
  * Names the controller that owns the object, or else the client that created it. The writes of the installation are not

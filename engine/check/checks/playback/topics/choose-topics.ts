@@ -118,7 +118,7 @@ const isShownInPlace = ({ kind, field = [] }: MomentSubject): boolean =>
   (field.length === 0 || ['conditions', 'phase', 'deletionTimestamp', 'name'].includes(field[1]!))
 
 /** A note with the string that a wrong field should have. A number needs none, because its box shows the threshold. */
-function expectedWords(cause: RunCause | undefined): Sentence | undefined {
+function expectedWords(cause: Pick<RunCause, 'type' | 'edits'> | undefined): Sentence | undefined {
   const edit = cause?.type === 'wrong-field' ? cause.edits?.[0]?.[0] : undefined
   const value = edit?.type === 'set' && edit.value
   return typeof value === 'string' ? say(`expected: ${value}`, `预期：${value}`) : undefined

@@ -1,0 +1,56 @@
+/** The causes of an object that existed at the start of a run, and is gone when the condition needs it. */
+
+import { code, named } from '../../text/cause-text.ts'
+import type { Definitions, NamedObject } from './definition.ts'
+
+export type DeletionCause = Readonly<
+  | { type: 'object-deleted'; object: NamedObject; owner: NamedObject | undefined; isDeletedByStep: boolean }
+  | { type: 'deleted-by-script'; object: NamedObject; scriptPod: string }
+  | { type: 'workload-deleted'; workload: NamedObject }
+  | { type: 'claim-not-retained'; statefulSet: NamedObject; claim: NamedObject; policy: 'whenScaled' | 'whenDeleted' }
+>
+
+export const DELETION_CAUSES = {
+  'object-deleted': {
+    en: ({ object, owner, isDeletedByStep }) => ({
+      statement: `${named(object)}${owner ? `, which belongs to ${named(owner)},` : ''} is deleted ${isDeletedByStep ? 'by a step' : 'during the run'}, and nothing has replaced it.`,
+      fix: 'Keep that object, or create its replacement first.',
+    }),
+    'zh-cn': ({ object, owner, isDeletedByStep }) => ({
+      statement: `${owner ? `属于${named(owner)}的` : ''}${named(object)}${isDeletedByStep ? '被一个步骤' : '在运行期间被'}删除了，之后没有对象替代它。`,
+      fix: '保留该对象，或先创建替代它的对象。',
+    }),
+  },
+  'deleted-by-script': {
+    reportedAs: 'object-deleted',
+    en: ({ object, scriptPod }) => ({
+      statement: `The script in ${code(scriptPod)} deletes ${named(object)}.`,
+      fix: 'Let the script delete only what should no longer exist.',
+    }),
+    'zh-cn': ({ object, scriptPod }) => ({
+      statement: `${code(scriptPod)}中的脚本删除了${named(object)}。`,
+      fix: '让脚本只删除不应再存在的对象。',
+    }),
+  },
+  'workload-deleted': {
+    en: ({ workload }) => ({
+      statement: `A step deletes ${named(workload)}, and its Pods with it.`,
+      fix: 'Wait until a replacement is ready before that step.',
+    }),
+    'zh-cn': ({ workload }) => ({
+      statement: `一个步骤删除了${named(workload)}，它的Pod也随之被删除。`,
+      fix: '在该步骤之前，先等待替代它的工作负载就绪。',
+    }),
+  },
+  'claim-not-retained': {
+    en: ({ statefulSet, claim, policy }) => ({
+      statement: `${named(statefulSet)} has \`${policy}: Delete\`, so ${named(claim)} is deleted together with its Pod.`,
+      fix: `Set \`${policy}: Retain\`.`,
+    }),
+    'zh-cn': ({ statefulSet, claim, policy }) => ({
+      statement: `${named(statefulSet)}设置了\`${policy}: Delete\`，因此${named(claim)}会随它的Pod一起被删除。`,
+      fix: `设置\`${policy}: Retain\`。`,
+    }),
+    remedyValues: () => ['Retain'],
+  },
+} satisfies Definitions<DeletionCause>
