@@ -16,7 +16,7 @@ const EN = {
     hung: 'hangs',
     overloaded: 'overloaded',
     unlisted: 'still runs',
-    deaf: 'fails',
+    failsRequests: 'fails',
     slow: 'slow',
   },
   but: (state: string, remark: string): string => `${state}, but ${remark}`,
@@ -25,6 +25,7 @@ const EN = {
   replicaSet: (version: Version | undefined): string => (version ? `the ${version} ReplicaSet` : 'a ReplicaSet'),
   versions: { old: 'old', new: 'new' },
   nodes: { down: 'down', rebooted: 'rebooted', notReady: 'NotReady', cordoned: 'cordoned', absent: 'does not exist' },
+  zone: (name: string): string => `zone ${name}`,
   unscheduled: 'Without a node',
   faults: {
     NodeDrain: 'drained',
@@ -61,7 +62,7 @@ const ZH_CN: typeof EN = {
     hung: '失去响应',
     overloaded: '过载',
     unlisted: '仍在运行',
-    deaf: '请求失败',
+    failsRequests: '请求失败',
     slow: '响应缓慢',
   },
   but: (state, remark) => `${state}，但${remark}`,
@@ -70,6 +71,7 @@ const ZH_CN: typeof EN = {
   replicaSet: (version) => (version ? `${version === 'old' ? '旧版' : '新版'} ReplicaSet` : 'ReplicaSet'),
   versions: { old: '旧版', new: '新版' },
   nodes: { down: '宕机', rebooted: '已重启', notReady: 'NotReady', cordoned: '已封锁', absent: '不存在' },
+  zone: (name) => `可用区 ${name}`,
   unscheduled: '未调度',
   faults: {
     NodeDrain: '已腾空',

@@ -1,4 +1,12 @@
-/** Adds the actors of a run to the drawing of one frame, with what they do and wait for at one time. */
+/**
+ * Adds the components of Kubernetes to the drawing of a recorded run, each with what it does or waits for at one time. Such a component
+ * is called an actor, and `run-cast.ts` has chosen which of them are shown.
+ *
+ * Ten seconds after node-1 has lost power, for example, the drawing gets a circle above the nodes that says "Node controller hears nothing
+ * from node-1, gives up in 40 s", with a line to that node. Inside node-1, another circle says "kubelet is not running".
+ *
+ * The picture calls `roomIn` to learn how many actors fit, `speakersAt` to learn what they are doing, and `withActors` to add them.
+ */
 import { stateAt } from '#engine/check/model/runs/run-frames.ts'
 import type { Subject } from '#engine/cluster/acts/act.ts'
 import { type Millis, seconds } from '#engine/std/time.ts'
@@ -7,7 +15,7 @@ import { type Activity, type DrawnActor, drawnActor, type ShownActor } from '../
 import { type Area, type Box, type Drawing, type Item, isArea, itemsOf } from '../drawing/model.ts'
 import { DRAWING_STRINGS } from './drawing-strings.ts'
 import { type DrawnFrame, faultOn, nodeIdOf } from './drawn-faults.ts'
-import { versionOf } from './drawn-pods.ts'
+import { versionOf } from './pod-revisions.ts'
 import type { Room, RunCast } from './run-cast.ts'
 import { podNameOf } from './short-names.ts'
 
@@ -26,7 +34,7 @@ const NODE_WIDTH_FOR_KUBELET = 160
 
 const isNode = (item: Item): item is Area => isArea(item) && item.kind === 'Node'
 
-/** The drawing may be that of any frame. Where Pods are only tiles, nobody could tell which of them a kubelet speaks of. */
+/** How many actors fit into a drawing. Kubelets are left out where Pods are tiles without names, because their messages name Pods. */
 export function roomIn(drawing: Drawing, width: number): Room {
   const nodes = itemsOf(drawing).filter(isNode)
   if (nodes.length === 0) return { central: 0, hasKubelets: false }
@@ -36,11 +44,12 @@ export function roomIn(drawing: Drawing, width: number): Room {
   }
 }
 
-/** The first frame precedes everything that happens at time 0. */
+/** What the actors have done up to now, and what they are waiting for. */
 function activityAt(at: DrawnInstant, cast: RunCast): Activity {
   const { run, frame, now } = at
-  const hasBegun = (one: { readonly at: Millis }): boolean => one.at <= now && (frame > 0 || now > 0)
-  const steps = cast.steps.filter(hasBegun)
+  // The first frame shows the cluster before anything has happened, even at time 0.
+  const isBeforeRun = frame === 0 && now === 0
+  const steps = isBeforeRun ? [] : cast.steps.filter((step) => step.at <= now)
   const stoppedNodes = run.frames.nodes.filter(
     (node) => stateAt(node, frame)?.isDown || faultOn(at, node.label) === 'KubeletCrash',
   )
@@ -53,15 +62,17 @@ function activityAt(at: DrawnInstant, cast: RunCast): Activity {
   }
 }
 
+/** What a message calls an object, such as `web A`, `node-1`, `Deployment web` or `the old ReplicaSet`. */
 function nameOf(at: DrawnFrame, { kind, key }: Subject): string {
   if (kind === 'Pod') return podNameOf(key, at.run)
   if (kind === 'Node') return key
   if (kind !== 'ReplicaSet') return `${kind} ${key}`
+  // The ReplicaSet `web-7d876db474` has the Pods of the revision `web 7d876db474`.
   const revision = key.replace(/-(?=[^-]*$)/, ' ')
   return DRAWING_STRINGS[at.language].replicaSet(versionOf(at, revision))
 }
 
-/** The actors with what they need to speak. They point only at what is drawn with its name. */
+/** The actors of the drawing, and all that is needed to word their messages. They point at nodes and named boxes, but not at tiles. */
 export function speakersAt(at: DrawnInstant, cast: RunCast, drawing: Drawing): ActListProps {
   const { run, language } = at
   const areas = itemsOf(drawing).filter(isArea)
@@ -89,6 +100,10 @@ const freePlace = (index: number): Box => ({
   actor: { icon: '', state: 'idle' },
 })
 
+/** The edges of a row, as shares of its width. */
+const LEFT = 0
+const RIGHT = 1
+
 /** The actors share the row above the nodes with a single box, such as a Service. Otherwise they get a row of their own. */
 function withActorRow(rows: Drawing['rows'], actors: readonly Box[]): Drawing['rows'] {
   const [first, second] = actors
@@ -96,13 +111,13 @@ function withActorRow(rows: Drawing['rows'], actors: readonly Box[]): Drawing['r
   const nodeRow = rows.findIndex((row) => row.some(isNode))
   const above = rows[nodeRow - 1]
   if (above?.length !== 1) return rows.toSpliced(nodeRow, 0, actors)
-  return rows.with(
-    nodeRow - 1,
-    second ? [{ ...first, at: 0 }, ...above, { ...second, at: 1 }] : [...above, { ...first, at: 1 }],
-  )
+  const shared = second
+    ? [{ ...first, at: LEFT }, ...above, { ...second, at: RIGHT }]
+    : [...above, { ...first, at: RIGHT }]
+  return rows.with(nodeRow - 1, shared)
 }
 
-/** It keeps at least `places` places for actors above the nodes. */
+/** Puts each kubelet into its node, and the other actors above the nodes, where at least `places` places are kept for them. */
 export function withActors(drawing: Drawing, { actors, context }: ActListProps, places = 0): Drawing {
   const drawn = actors.map((shown): ShownActor & DrawnActor => ({ ...shown, ...drawnActor(context, shown) }))
   const central = drawn.filter(({ node }) => node === undefined).map(({ box }) => hiddenWhileIdle(box))

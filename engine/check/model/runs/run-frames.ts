@@ -15,15 +15,17 @@ export interface Track<State> {
 type Words = Readonly<Record<Language, string>>
 
 interface Annotated {
-  /** A few words that the recorder of a run adds, such as a zone or a load. */
+  /** A few words that the recorder of a run adds, such as the load of a Pod. */
   readonly note?: Words | undefined
 }
 
-export interface NodeState extends Annotated {
+export interface NodeState {
   /** The Ready condition, which follows a crash only after the grace period of the node lifecycle controller. */
   readonly isReady: boolean
   readonly isDown: boolean
   readonly isCordoned: boolean
+  /** The value of its label `topology.kubernetes.io/zone`. Absent if zones do not matter to the run. */
+  readonly zone?: string
 }
 
 export interface PodState extends Annotated {

@@ -46,8 +46,7 @@ export function nodeStates(world: World): LabelledStates<NodeState> {
         isReady: reportsReady(node),
         isDown: !isNodeUp(world, node.metadata.name),
         isCordoned: node.spec?.unschedulable === true,
-        ...(hasZones &&
-          zones[index] !== undefined && { note: { en: `zone ${zones[index]}`, 'zh-cn': `可用区 ${zones[index]}` } }),
+        ...(hasZones && zones[index] !== undefined && { zone: zones[index] }),
       },
     ]),
   )

@@ -4,7 +4,14 @@ import type { Pod } from '#engine/api/types.generated.ts'
 import { ZONE_LABEL } from '#engine/api/well-known-names.ts'
 import { trackOf } from '#engine/check/checks/verdicts/frames/run-frames.ts'
 import type { Sentence } from '#engine/check/model/runs/recorded-run.ts'
-import { type LinkState, type RunFrames, stateAt, type Track } from '#engine/check/model/runs/run-frames.ts'
+import {
+  type LinkState,
+  type NodeState,
+  type PodState,
+  type RunFrames,
+  stateAt,
+  type Track,
+} from '#engine/check/model/runs/run-frames.ts'
 import { storeOf, type World } from '#engine/cluster/world.ts'
 import { getObject } from '#engine/etcd/store.ts'
 import { bilingual } from '#engine/std/bilingual.ts'
@@ -54,9 +61,14 @@ function podNote(label: string, { world, past }: Scene): Sentence | undefined {
   return cpuNote(world, pod)
 }
 
-function nodeNote(name: string, { world }: Scene): Sentence | undefined {
+function zoneOf(name: string, { world }: Scene): Pick<NodeState, 'zone'> | undefined {
   const zone = getObject(storeOf(world), 'nodes', name)?.metadata.labels?.[ZONE_LABEL]
-  return zone ? bilingual(`zone ${zone}`, `可用区 ${zone}`) : undefined
+  return zone ? { zone } : undefined
+}
+
+function noteOf(label: string, scene: Scene): Pick<PodState, 'note'> | undefined {
+  const note = podNote(label, scene)
+  return note && { note }
 }
 
 function intrusionIn({ past }: Scene, { pods }: RunFrames): LinkState | undefined {
@@ -71,11 +83,14 @@ function intrusionIn({ past }: Scene, { pods }: RunFrames): LinkState | undefine
 
 /** There is one scene for each frame. */
 export function withNotes(frames: RunFrames, scenes: readonly Scene[]): RunFrames {
-  const noted = <State>(track: Track<State>, noteOf: (scene: Scene) => Sentence | undefined): Track<State> => {
+  const noted = <State>(
+    track: Track<State>,
+    additionOf: (scene: Scene) => Partial<State> | undefined,
+  ): Track<State> => {
     const states = scenes.map((scene, frame) => {
       const state = stateAt(track, frame)
-      const found = state && noteOf(scene)
-      return found ? { ...state, note: found } : state
+      const addition = state && additionOf(scene)
+      return addition ? { ...state, ...addition } : state
     })
     return trackOf<State>(track.label, states)
   }
@@ -91,9 +106,9 @@ export function withNotes(frames: RunFrames, scenes: readonly Scene[]): RunFrame
   return {
     ...frames,
     links: intrusion.changes.length > 0 ? [...frames.links, intrusion] : frames.links,
-    nodes: frames.nodes.map((track) => noted(track, (scene) => nodeNote(track.label, scene))),
+    nodes: frames.nodes.map((track) => noted<NodeState>(track, (scene) => zoneOf(track.label, scene))),
     pods: frames.pods
       .filter((track) => !isBystander(track))
-      .map((track) => noted(track, (scene) => podNote(track.label, scene))),
+      .map((track) => noted<PodState>(track, (scene) => noteOf(track.label, scene))),
   }
 }
