@@ -1,4 +1,8 @@
-/** Draws boxes and areas. */
+/**
+ * Draws one item of a drawing at the place that `layout.ts` has given it. An item is a box, such as a Pod with its name and status, or an
+ * area that holds boxes, such as a node. Its text is HTML inside the SVG, and `drawing.css` derives its shape and colour from `data-`
+ * attributes. Where a box is too narrow, its text first becomes smaller, and is then replaced by a sign such as ✓.
+ */
 import { type ComponentChildren, h } from 'preact'
 import { iconOf, kindNamed, outlineOf } from '../kind-shapes.ts'
 import { el } from '../markup.ts'

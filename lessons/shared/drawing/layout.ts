@@ -1,4 +1,15 @@
-/** Places the boxes and areas of a drawing at a given width, and finds the ways of its links. */
+/**
+ * Computes where the boxes and areas of a drawing go at a given width, in pixels. It measures nothing, so it also runs on a server.
+ *
+ * A drawing is a list of rows, such as a client, then a Service, then three nodes. They are placed from top to bottom:
+ *
+ * 1. A row that does not fit is split into bands. On a phone, three nodes may become a band of two and a band of one.
+ * 2. The items of a band get their widths (`widthsOf`).
+ * 3. Each item has a place that it would like, such as a disk below its Pod, and gets as near as its neighbours allow (`leftEdges`).
+ * 4. The boxes inside an area, such as the Pods of a node, are put in a grid (`placeBoxes`).
+ *
+ * At the end, `routes.ts` finds a path for each link. `sizes.ts` says how large things are.
+ */
 import { sum } from '#engine/std/lists.ts'
 import { type Area, type Drawing, fillsRow, type Item, isArea, type Link, type Rows } from './model.ts'
 import { type Band, bottomOf, middleOf, type Place, type Placement, type Route, routesOf } from './routes.ts'
@@ -34,7 +45,7 @@ const NARROWEST_COLUMN = 60
 
 const mean = (numbers: readonly number[]): number => sum(numbers) / numbers.length
 
-/** Neighbours leave room for a link between them. */
+/** The gap between the items of a row. It is wider if a link joins two of them, so that the link and its label have room. */
 function gapIn(row: readonly Item[], links: readonly Link[]): number {
   const ids = new Set<string | undefined>(row.filter((item) => !fillsRow(item)).map(({ id }) => id))
   // The links of actors come and go, and must not move anything.
@@ -44,7 +55,7 @@ function gapIn(row: readonly Item[], links: readonly Link[]): number {
 
 const isActor = (item: Item): boolean => !isArea(item) && item.actor !== undefined
 
-/** An actor keeps its whole name beside its circle, and moves below an area whose boxes it would squeeze. */
+/** The least width of an item in this row. An actor needs room for its whole name, and an area beside an actor for all of its columns. */
 function roomFor(item: Item, row: readonly Item[]): number {
   if (isActor(item)) return Math.max(leastWidth(item), CIRCLE + GAP + textWidth(item.name, ACTOR_NAME_SIZE))
   const columns = isArea(item) && row.some(isActor) ? (item.grid?.columns ?? 0) : 0
@@ -53,21 +64,30 @@ function roomFor(item: Item, row: readonly Item[]): number {
 
 /** Divides a row that is too long into parts of about the same length. */
 function wrapped(row: readonly Item[], width: number, gap: number): readonly (readonly Item[])[] {
-  const fitting = Math.max(1, Math.floor((width + gap) / (Math.max(0, ...row.map((item) => roomFor(item, row))) + gap)))
+  const widest = Math.max(0, ...row.map((item) => roomFor(item, row)))
+  const fitting = Math.max(1, Math.floor((width + gap) / (widest + gap)))
   const count = Math.ceil(row.length / fitting)
   const length = Math.ceil(row.length / count)
   return Array.from({ length: count }, (_, index) => row.slice(index * length, (index + 1) * length))
 }
 
-/** Narrow items get what they want, and the others share the rest equally. */
+/** Narrow items get what they want, and the others share the rest equally. In 500 pixels, wishes for 100, 300 and 400 get 100, 200 and 200. */
 function widthsOf(items: readonly Item[], room: number): readonly number[] {
   const wanted = items.map((item) => (fillsRow(item) ? room : wantedWidth(item)))
   const sorted = wanted.toSorted((a, b) => a - b)
-  const limit = Math.max(...sorted.map((_, index) => (room - sum(sorted.slice(0, index))) / (sorted.length - index)))
+  // What each of the others gets if the `count` narrowest items get what they want.
+  const shareAfter = (count: number): number => (room - sum(sorted.slice(0, count))) / (sorted.length - count)
+  const limit = Math.max(...sorted.map((_, count) => shareAfter(count)))
   return wanted.map((width) => Math.min(width, limit))
 }
 
-/** The left edges that bring the items nearest to these middles. Items that would overlap move together. */
+/**
+ * The left edges that bring the items nearest to these middles, in their order and without overlap. If two disks both want to be below
+ * the same Pod, for example, they end up side by side, with the gap between them below the Pod.
+ *
+ * The items are first packed against the left edge, and each then wants to shift right by some distance. One that wants to shift further
+ * than its right neighbour would run into it. Such neighbours form a group, which shifts by the mean of what its members want.
+ */
 function leftEdges(
   middles: readonly number[],
   widths: readonly number[],
@@ -87,6 +107,7 @@ function leftEdges(
     .map((shift, index) => packed[index]! + shift)
 }
 
+/** Places the boxes of an area in a centred grid, and below them the actor that runs in the area, such as a kubelet. */
 function placeBoxes(area: Area, place: Place): readonly Place[] {
   const { rows, columns, pitch, width, height } = cellsOf(area, place.width)
   const top = place.y + (area.kind === 'Row' ? 0 : AREA_TOP)
@@ -107,13 +128,13 @@ function placeBoxes(area: Area, place: Place): readonly Place[] {
   return [...boxes, resident]
 }
 
-/** Frames follow each other closely. Elsewhere there is room for links, whether or not there are any at the moment. */
+/** Two bands of nodes follow each other closely. Between any others there is room for links, whether or not there are any at the moment. */
 function spaceBetween(above: Band, items: readonly Item[]): number {
   const isClose = items.every(fillsRow) && above.places.every(({ item }) => fillsRow(item) && item.kind !== 'Row')
   return isClose ? 2 * GAP : LINK_LENGTH
 }
 
-/** Where some rows go. */
+/** A part of the drawing with rows of its own: the panel "What Kubernetes knows", or the rest below it. */
 interface Section {
   readonly top: number
   /** Kept free on both sides. */
@@ -144,6 +165,7 @@ function placeRow(
   const tallest = Math.max(...heights)
   const placed = items.map((item, index): Place => {
     const height = fillsRow(item) ? tallest : heights[index]!
+    // A wide gap means that links run across the row. They are level if the items are centred vertically.
     const y = gap > GAP ? top + (tallest - height) / 2 : top
     return { item, x: margin + lefts[index]!, y, width: widths[index]!, height, band: bands.length }
   })

@@ -1,7 +1,12 @@
-/** Draws links: their lines and requests below the boxes, and their signs, labels and buttons above them. */
+/**
+ * Draws the links of a drawing, such as the one from a Service to a Pod, in two layers. The wire lies below the boxes: it is the line, with
+ * an arrowhead or with moving dots for requests. The handle lies above them, in the middle of the link: it has a label such as `deny-all`,
+ * a sign such as a barrier, and the element that a reader can click or a screen reader can describe.
+ */
 import { type ComponentChildren, h } from 'preact'
 import { type Attributes, type Canvas, described, percentOf, placed, sign } from './canvas.ts'
 import { describeLink } from './descriptions.ts'
+import type { Layout } from './layout.ts'
 import type { Link, LinkType, Tone } from './model.ts'
 import { type Point, pathOf, type Rectangle, type Route } from './routes.ts'
 import { clamp, textWidth } from './sizes.ts'
@@ -63,17 +68,28 @@ export const handleOf = ({ middle: { x, y } }: Route): Rectangle => ({
   height: HANDLE,
 })
 
-/** It stands above a link that runs across. Otherwise it stands on the link, or beside its sign on the outer side. */
-function label({ layout }: Canvas, { link, points, middle, span }: Route, hasSign: boolean): ComponentChildren {
-  const half = textWidth(link.label) / 2
-  const side = middle.x < layout.width / 2 - 1 && middle.x > 2 * half + HANDLE / 2 ? -1 : 1
-  const shift = hasSign && span === undefined ? side * (half + HANDLE / 2) : 0
-  // Links that fan out are furthest apart at their ends.
+/** A label moves aside for the sign on its link. It moves away from the middle of the drawing, unless it would not fit on the left. */
+function besideSign({ width }: Layout, signX: number, halfOfText: number): number {
+  const goesLeft = signX < width / 2 - 1 && signX > 2 * halfOfText + HANDLE / 2
+  return signX + (goesLeft ? -1 : 1) * (halfOfText + HANDLE / 2)
+}
+
+/** The middle of a label. It is above a link that runs across, and otherwise on the link or beside its sign. */
+function labelPosition(layout: Layout, { link, points, middle, span }: Route, hasSign: boolean): Point {
+  const y = middle.y - (hasSign ? 7 : 0)
+  const runsAcross = span !== undefined
+  if (runsAcross) return { x: middle.x, y: y - 11 }
+  if (hasSign) return { x: besideSign(layout, middle.x, textWidth(link.label) / 2), y }
+  // Links that fan out from one box are furthest apart at their ends.
   const fansOut = layout.routes.some(({ link: other }) => other !== link && other.label && other.from === link.from)
-  const anchor = fansOut && !hasSign && span === undefined ? points.at(-1)! : middle
-  const x = percentOf(layout, clamp(anchor.x + shift, half, layout.width - half))
-  const y = middle.y - (span === undefined ? 0 : 11) - (hasSign ? 7 : 0)
-  return h('text', { class: 'drawing-label', x, y, 'aria-hidden': true }, link.label)
+  return { x: fansOut ? points.at(-1)!.x : middle.x, y }
+}
+
+function label({ layout }: Canvas, route: Route, hasSign: boolean): ComponentChildren {
+  const { x, y } = labelPosition(layout, route, hasSign)
+  const halfOfText = textWidth(route.link.label) / 2
+  const inView = clamp(x, halfOfText, layout.width - halfOfText)
+  return h('text', { class: 'drawing-label', x: percentOf(layout, inView), y, 'aria-hidden': true }, route.link.label)
 }
 
 function signOf({ type, to, actions }: Link): 'barrier' | 'failure' | 'menu' | undefined {

@@ -1,4 +1,13 @@
-/** The ways of links. They bend between the rows, and pass beside boxes, which would otherwise seem to be their ends. */
+/**
+ * Finds the path of each link in a drawing, once `layout.ts` has placed the boxes. A path is a list of points in pixels, and y grows
+ * downwards. It must not cross a box, because that box would seem to be one of its ends.
+ *
+ * The boxes stand in horizontal bands, with free space between the bands. So a path runs straight while it is in a band, and bends only in
+ * the free space. Take a link from a client to a Pod, with a Service in the band between them. It leaves the bottom of the client, curves
+ * to a point beside the Service, runs straight down past it, and curves to the top of the Pod.
+ *
+ * Start reading at `wayBetween`, which chooses among the cases: down, up, across one band, or from the circle of an actor.
+ */
 import { type Item, isArea, type Link } from './model.ts'
 import { CIRCLE, clamp, GAP, RESIDENT_TOP } from './sizes.ts'
 
@@ -33,6 +42,7 @@ export interface Placement {
   readonly places: ReadonlyMap<string, Place>
 }
 
+/** The path of a link. */
 interface Way {
   readonly points: readonly Point[]
   /** Where a label, a barrier or a button has room. */
@@ -79,8 +89,13 @@ const isObstructed = ({ places }: Placement, a: Point, b: Point): boolean =>
       bottomOf(place) > Math.min(a.y, b.y),
   )
 
-/** From a box to the top or the bottom of its band. */
-function wayOut(placement: Placement, place: Place, edge: 'top' | 'bottom', x = middleOf(place)): readonly Point[] {
+/** From a box straight to the top or the bottom of its band. If another box is in the way, as in a grid of Pods, it leaves by its left side. */
+function exitFromBand(
+  placement: Placement,
+  place: Place,
+  edge: 'top' | 'bottom',
+  x = middleOf(place),
+): readonly Point[] {
   const start = { x, y: edge === 'top' ? place.y : bottomOf(place) }
   const end = { x, y: placement.bands[place.band]![edge] }
   if (isArea(place.item) || !isObstructed(placement, start, end)) return [start, end]
@@ -103,7 +118,7 @@ function obstaclesIn({ places }: Placement, band: Band): readonly Place[] {
 }
 
 /** The place nearest to `wanted` at which a link can pass these obstacles. */
-function passage(places: readonly Place[], wanted: number): number {
+function freeXNear(places: readonly Place[], wanted: number): number {
   const index = places.findIndex((place) => place.x - GAP / 2 < wanted && wanted < rightOf(place) + GAP / 2)
   const place = places[index]
   if (!place) return wanted
@@ -114,29 +129,33 @@ function passage(places: readonly Place[], wanted: number): number {
 }
 
 /** Links from different sides arrive at different points of a Pod, so that the failures of one do not cover another. */
-function arrivalOf({ width }: Placement, from: Place, to: Place): number {
+function arrivalX({ width }: Placement, from: Place, to: Place): number {
   const distance = middleOf(from) - middleOf(to)
   return Math.abs(distance) < to.width / 3 ? middleOf(from) : middleOf(to) + (distance / width) * (to.width / 2)
 }
 
+/** To a lower band, past the boxes of all bands in between. `start` and `finish` are the x at which it leaves and arrives. */
 function wayDown(
   placement: Placement,
   from: Place,
   to: Place,
   start = middleOf(from),
-  finish = arrivalOf(placement, from, to),
+  finish = arrivalX(placement, from, to),
 ): Way {
-  const arrival = wayOut(placement, to, 'top', finish).toReversed()
+  const arrival = exitFromBand(placement, to, 'top', finish).toReversed()
   const end = arrival[0]!
-  const points = [...wayOut(placement, from, 'bottom', start)]
+  const points = [...exitFromBand(placement, from, 'bottom', start)]
   for (const band of placement.bands.slice(from.band + 1, to.band)) {
-    const x = clamp(passage(obstaclesIn(placement, band), halfway(points.at(-1)!, end).x), 0, placement.width)
+    const x = clamp(freeXNear(obstaclesIn(placement, band), halfway(points.at(-1)!, end).x), 0, placement.width)
     points.push(...curve(points.at(-1)!, { x, y: band.top }), { x, y: band.bottom })
   }
   return { points: [...points, ...curve(points.at(-1)!, end), ...arrival], middle: halfway(points.at(-1)!, end) }
 }
 
-/** It arrives at the side of a box if that is free, and always away from the links that leave the box. */
+/**
+ * To a higher band, such as from a Pod to the Service that it calls. The links that leave the Service start in the middle of its bottom edge,
+ * and this one must not be taken for one of them. So it curves to the side of the box, or, if that is not free, ends off the middle.
+ */
 function wayUp(placement: Placement, from: Place, to: Place): Way {
   const side = middleOf(from) <= middleOf(to) ? -1 : 1
   const end = { x: middleOf(to) + (side * to.width) / 2, y: to.y + to.height / 2 }
@@ -144,12 +163,9 @@ function wayUp(placement: Placement, from: Place, to: Place): Way {
   const start = { x: clamp(end.x + side * 6 * GAP, from.x + inset, rightOf(from) - inset), y: from.y }
   const corner = { x: start.x, y: end.y }
   const isBeside = from.band === to.band + 1 && side * (start.x - end.x) > 2 * GAP
-  if (
-    !isBeside ||
-    isObstructed(placement, start, corner) ||
-    isObstructed(placement, corner, { ...end, x: end.x + side })
-  )
-    return reversed(wayDown(placement, to, from, middleOf(to) + (side * to.width) / 4, start.x))
+  const isFree =
+    !isObstructed(placement, start, corner) && !isObstructed(placement, corner, { ...end, x: end.x + side })
+  if (!isBeside || !isFree) return reversed(wayDown(placement, to, from, middleOf(to) + (side * to.width) / 4, start.x))
   const points = Array.from({ length: CURVE_STEPS + 1 }, (_, step) => ({
     x: start.x + (end.x - start.x) * (step / CURVE_STEPS) ** 3,
     y: end.y + (start.y - end.y) * (1 - step / CURVE_STEPS) ** 3,
@@ -166,8 +182,8 @@ function wayAcross(placement: Placement, left: Place, right: Place): Way {
   if (top < bottom && end.x - start.x > 2 * GAP && !isObstructed(placement, start, end))
     return { ...straight(start, end), span: end.x - start.x }
   const edge = left.band === 0 ? 'bottom' : 'top'
-  const departure = wayOut(placement, left, edge, middleOf(left) + left.width / 4)
-  const arrival = wayOut(placement, right, edge, middleOf(right) - right.width / 4).toReversed()
+  const departure = exitFromBand(placement, left, edge, middleOf(left) + left.width / 4)
+  const arrival = exitFromBand(placement, right, edge, middleOf(right) - right.width / 4).toReversed()
   const arch = curve(departure.at(-1)!, arrival[0]!, arrival[0]!.y + (edge === 'top' ? -ARCH_HEIGHT : ARCH_HEIGHT))
   return { points: [...departure, ...arch, ...arrival], middle: arch[CURVE_STEPS / 2]! }
 }
@@ -177,7 +193,7 @@ function wayDownInArea(placement: Placement, from: Place, end: Point): readonly 
   const level = end.y - RESIDENT_TOP
   const start = { x: clamp(end.x, from.x + 2 * GAP, rightOf(from) - 2 * GAP), y: bottomOf(from) }
   const isFree = !isObstructed(placement, start, { x: start.x, y: level })
-  const departure = isFree ? [start] : wayOut(placement, from, 'bottom').slice(0, -1)
+  const departure = isFree ? [start] : exitFromBand(placement, from, 'bottom').slice(0, -1)
   const corner = { x: departure.at(-1)!.x, y: Math.max(level + GAP, departure.at(-1)!.y) }
   return [...departure, ...curve(corner, end)]
 }
@@ -194,6 +210,7 @@ function wayFromActor(placement: Placement, actor: Place, to: Place): Way {
     const departure = clamp(x, to.x + 2 * GAP, rightOf(to) - 2 * GAP)
     return reversed(wayDown(placement, to, actor, departure, x))
   }
+  // The target is in the same band. It is above the actor, as a Pod is above its kubelet, or else beside it.
   if (bottomOf(to) <= actor.y) return { points: wayDownInArea(placement, to, top).toReversed(), middle: top }
   const left = { x: actor.x, y: actor.y + CIRCLE / 2 }
   const end = { x: rightOf(to), y: left.y }
@@ -208,7 +225,7 @@ function wayFromActor(placement: Placement, actor: Place, to: Place): Way {
 /** Without `to`, the way ends in the open. */
 export function wayBetween(placement: Placement, from: Place, to: Place | undefined): Way {
   if (!to) {
-    const points = wayOut(placement, from, 'bottom')
+    const points = exitFromBand(placement, from, 'bottom')
     const middle = { x: points.at(-1)!.x, y: points.at(-1)!.y + OPEN_END }
     return { points: [...points, middle], middle }
   }

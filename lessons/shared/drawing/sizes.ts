@@ -1,4 +1,9 @@
-/** The sizes of boxes and areas in pixels. Text is estimated and never measured, so the server and the browser agree. */
+/**
+ * Says how wide and how high the boxes and areas of a drawing are, in pixels. `layout.ts` first asks for the width that an item wants and
+ * the least that it accepts, decides on a width, and then asks for the height at that width.
+ *
+ * The width of a text is estimated from its characters and never measured, so the server and the browser get the same layout.
+ */
 import { sum } from '#engine/std/lists.ts'
 import { type Area, type Box, fillsRow, type Item, isArea, isDisk, type Line } from './model.ts'
 
@@ -50,6 +55,7 @@ export const boldWidth = (text = ''): number => BOLD * textWidth(text)
 /** The status of what fails is bold. */
 export const statusWidth = ({ status, tone }: Item): number => (tone === 'bad' ? boldWidth : textWidth)(status)
 
+/** Counts rows as a browser wraps them: a word that does not fit starts a new row. Each Chinese character is a word. */
 function rowsOfText({ text, wraps }: Line, width: number): number {
   if (!wraps) return 1
   const room = Math.max(TILE, width - GAP)
@@ -125,6 +131,7 @@ export interface Cells {
   readonly height: number
 }
 
+/** Without a fixed grid, the boxes take as few rows as possible, and fill them evenly. Five boxes of which four fit get three columns. */
 function columnsOf({ boxes: { length }, grid, isDense }: Area, width: number): number {
   if (length === 0) return 1
   if (grid) return Math.max(Math.min(grid.columns, length), Math.ceil(length / grid.rows))
@@ -138,6 +145,7 @@ function cellHeight({ boxes, grid, isDense }: Area, width: number): number {
   return Math.max(0, ...boxes.map((box) => (box ? boxHeight(box, width) : PADDING + 2 * LINE)))
 }
 
+/** A box gets the width that it wants, or less if its column is narrower. In a node, the boxes spread out over the free width. */
 export function cellsOf(area: Area, areaWidth: number): Cells {
   const columns = columnsOf(area, areaWidth)
   const room = (areaWidth + (area.kind === 'Row' ? GAP : -GAP)) / columns

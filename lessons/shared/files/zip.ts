@@ -5,6 +5,9 @@
  * A name that is neither UTF-8 nor GBK has its bytes spelled out, as in `%A0.yaml`. A name in another code page that
  * happens to be valid GBK appears as Chinese characters.
  *
+ * An archive ends with a record that points to its central directory. That directory has one entry for each file, with its name, its sizes
+ * and the offset of its local header, which the file's data follows. A variable `entry` is the offset of such an entry in the archive.
+ *
  * Upstream: PKWARE's APPNOTE.TXT, sections 4.3, 4.5.3 and 4.6.9
  */
 
@@ -13,10 +16,31 @@ import { unlessFailing } from '#engine/std/unless-failing.ts'
 import { IMPORT_LIMITS, isIgnored } from './limits.ts'
 import { commonFolder, type Refusal, type SourceFile } from './rules.ts'
 
+// The signatures with which the records begin.
 const END = 0x06054b50
-const END_LENGTH = 22
 const ZIP64_LOCATOR = 0x07064b50
 const ENTRY = 0x02014b50
+
+/** The offsets of the fields in an entry of the central directory. The name is followed by the extra fields, and then by a comment. */
+const IN_ENTRY = {
+  system: 5,
+  flags: 8,
+  method: 10,
+  checksum: 16,
+  compressedSize: 20,
+  size: 24,
+  nameLength: 28,
+  extraLength: 30,
+  commentLength: 32,
+  unixMode: 40,
+  localHeader: 42,
+  name: 46,
+} as const
+
+/** The offsets of the fields in a local header. The name is followed by the extra fields, and then by the data. */
+const IN_HEADER = { nameLength: 26, extraLength: 28, name: 30 } as const
+
+const END_LENGTH = 22
 const MAX_COMMENT = 0xffff
 /** The real value is in a Zip64 field. */
 const OVERFLOW = 0xffffffff
@@ -30,7 +54,7 @@ interface Archive {
   readonly bytes: Uint8Array
   readonly u16: (at: number) => number
   readonly u32: (at: number) => number
-  /** An entry has understated its size. No further one is inflated, because each may cost a slice's worth of work. */
+  /** Set once a file has turned out larger than its entry says, as in a zip bomb. No further file of the archive is inflated then. */
   hasFalseSize: boolean
 }
 
@@ -43,12 +67,12 @@ const percentEncoded = (bytes: Uint8Array): string =>
   )
 
 const nameBytesOf = ({ bytes, u16 }: Archive, entry: number): Uint8Array =>
-  bytes.subarray(entry + 46, entry + 46 + u16(entry + 28))
+  bytes.subarray(entry + IN_ENTRY.name, entry + IN_ENTRY.name + u16(entry + IN_ENTRY.nameLength))
 
-/** Where the extra field with this ID begins. */
+/** Where the extra field with this ID begins. Each has two bytes for its ID and two for its length, and then its data. */
 function extraFieldOf({ u16 }: Archive, entry: number, id: number): number | undefined {
-  let field = entry + 46 + u16(entry + 28)
-  const end = field + u16(entry + 30)
+  let field = entry + IN_ENTRY.name + u16(entry + IN_ENTRY.nameLength)
+  const end = field + u16(entry + IN_ENTRY.extraLength)
   while (field < end && u16(field) !== id) field += 4 + u16(field + 2)
   return field < end ? field : undefined
 }
@@ -76,6 +100,7 @@ function namesOf(archive: Archive, entries: readonly number[]): readonly Pick<So
   )
 }
 
+/** The offset of the first entry. The end record is searched backwards, because a comment may follow it. */
 function centralDirectoryOf({ bytes, u32 }: Archive): number {
   let end = bytes.length - END_LENGTH
   while (u32(end) !== END) if (--end < bytes.length - END_LENGTH - MAX_COMMENT) throw new Error('not a zip archive')
@@ -88,7 +113,7 @@ function centralDirectoryOf({ bytes, u32 }: Archive): number {
 /** The size, the compressed size and the offset of an entry. No archive within the limit needs more than 32 bits. */
 function extentOf(archive: Archive, entry: number): readonly number[] {
   const { u32 } = archive
-  const values = [u32(entry + 24), u32(entry + 20), u32(entry + 42)]
+  const values = [u32(entry + IN_ENTRY.size), u32(entry + IN_ENTRY.compressedSize), u32(entry + IN_ENTRY.localHeader)]
   if (!values.includes(OVERFLOW)) return values
   const field = extraFieldOf(archive, entry, ZIP64_FIELD)
   if (field === undefined) throw new Error('no Zip64 field')
@@ -125,17 +150,17 @@ function inflate(archive: Archive, data: Uint8Array, size: number): Uint8Array {
 function fileAt(archive: Archive, entry: number): Omit<SourceFile, 'path'> {
   const { bytes, u16, u32 } = archive
   const [size = 0, compressedSize = 0, header = 0] = extentOf(archive, entry)
-  const mode = bytes[entry + 5] === UNIX ? u16(entry + 40) : 0
+  const mode = bytes[entry + IN_ENTRY.system] === UNIX ? u16(entry + IN_ENTRY.unixMode) : 0
   const read = (): Uint8Array => {
-    const method = u16(entry + 10)
-    const isEncrypted = (u16(entry + 8) & 1) !== 0
+    const method = u16(entry + IN_ENTRY.method)
+    const isEncrypted = (u16(entry + IN_ENTRY.flags) & 1) !== 0
     // Deflating adds only a few bytes, so more data than this belongs to a file that understates its size.
     const isPlausible = compressedSize <= size * 1.2 + 64
     if (isEncrypted || !isPlausible || ![STORED, DEFLATED].includes(method)) throw new Error('unsupported entry')
-    const start = header + 30 + u16(header + 26) + u16(header + 28)
+    const start = header + IN_HEADER.name + u16(header + IN_HEADER.nameLength) + u16(header + IN_HEADER.extraLength)
     const data = bytes.subarray(start, start + compressedSize)
     const contents = method === STORED ? data : inflate(archive, data, size)
-    if (crc32(contents) !== u32(entry + 16)) throw new Error('wrong checksum')
+    if (crc32(contents) !== u32(entry + IN_ENTRY.checksum)) throw new Error('wrong checksum')
     return contents
   }
   return {
@@ -146,14 +171,19 @@ function fileAt(archive: Archive, entry: number): Omit<SourceFile, 'path'> {
   }
 }
 
+const lengthOfEntry = ({ u16 }: Archive, entry: number): number =>
+  IN_ENTRY.name +
+  u16(entry + IN_ENTRY.nameLength) +
+  u16(entry + IN_ENTRY.extraLength) +
+  u16(entry + IN_ENTRY.commentLength)
+
 function filesIn(bytes: Uint8Array): readonly SourceFile[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const u16 = (at: number): number => view.getUint16(at, true)
   const u32 = (at: number): number => view.getUint32(at, true)
   const archive = { bytes, u16, u32, hasFalseSize: false }
   const entries: number[] = []
-  for (let at = centralDirectoryOf(archive); u32(at) === ENTRY; at += 46 + u16(at + 28) + u16(at + 30) + u16(at + 32))
-    entries.push(at)
+  for (let at = centralDirectoryOf(archive); u32(at) === ENTRY; at += lengthOfEntry(archive, at)) entries.push(at)
   // PowerShell's Compress-Archive writes backslashes.
   return namesOf(archive, entries)
     .map((name, index) => ({ ...fileAt(archive, entries[index]!), ...name, path: name.path.replaceAll('\\', '/') }))

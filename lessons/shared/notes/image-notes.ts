@@ -1,4 +1,13 @@
-/** Notes about containers whose status comes from a gap in kubefold's images, which `kubectl get pods` cannot show. */
+/**
+ * Notes about containers whose status comes from a gap in kubefold's images, which `kubectl get pods` cannot show. kubefold runs no real
+ * image, so one of three things happens to a container, and each has its notes:
+ *
+ * - The image has a model, as nginx has. A note says what the model lacks, or that the container failed on something that is not modelled.
+ * - It has none, and a generic stand-in runs in its place. A note says that the responses and logs are not those of the real program.
+ * - It has none, and the pull fails. A note says that a real cluster might pull it.
+ *
+ * The preset decides between the last two. In `laptop`, any image with a plausible name gets a stand-in (`runsPlausibleImages`).
+ */
 
 import type { Container, ContainerStatus, Pod } from '#engine/api/types.generated.ts'
 import { isAddOnImage } from '#engine/cluster/presets/add-on-images.ts'
@@ -47,6 +56,7 @@ const PARTIAL_MODELS: Readonly<Record<string, Bilingual>> = {
   ),
 }
 
+/** An image's `otherwise` is the program that runs for any command that the image does not know. */
 const isStandIn = ({ executables, otherwise }: RegistryImage): boolean =>
   executables
     ? executables.some(({ path, program }) => path === '/stand-in' || isPlaceholderProgram(program))
@@ -67,6 +77,7 @@ function absentImageNote(image: string, { mirror }: Machine): Bilingual {
       )
 }
 
+/** Explains a failed pull, unless it would fail on a real cluster too. */
 function pullNote({ isLaptop }: World, { image, state }: ContainerStatus, machine: Machine): Bilingual | undefined {
   const { reason, message = '' } = state?.waiting ?? {}
   if (reason === 'ErrImageNeverPull' && !isLaptop)
@@ -83,14 +94,12 @@ function pullNote({ isLaptop }: World, { image, state }: ContainerStatus, machin
   // A misspelt official image fails on a real cluster too, as `why` says.
   const officialName = /^(?:docker\.io\/)?(?:library\/)?([^/:@]+)(?::[^/]*)?$/.exec(image)?.[1]
   if (officialName && message.includes('does not exist') && similarOfficialImage(image, officialName)) return undefined
-  if (runsPlausibleImages(machine))
-    return /not found|does not exist|no such host/.test(message) ? absentImageNote(image, machine) : undefined
-  return /not found|does not exist|no such host/.test(message)
-    ? bilingual(
-        `Check the name and tag of ${image}, and its pull secret if it is private. If they are right, the pull fails because kubefold does not model real registries.`,
-        `请检查 ${image} 的名称和标签；如果是私有镜像，还要检查拉取用的 Secret。如果都正确，拉取失败是因为 kubefold 没有模拟真实的镜像仓库。`,
-      )
-    : undefined
+  if (!/not found|does not exist|no such host/.test(message)) return undefined
+  if (runsPlausibleImages(machine)) return absentImageNote(image, machine)
+  return bilingual(
+    `Check the name and tag of ${image}, and its pull secret if it is private. If they are right, the pull fails because kubefold does not model real registries.`,
+    `请检查 ${image} 的名称和标签；如果是私有镜像，还要检查拉取用的 Secret。如果都正确，拉取失败是因为 kubefold 没有模拟真实的镜像仓库。`,
+  )
 }
 
 const LOG_LINES = 20
@@ -151,6 +160,7 @@ function logTail(machine: Machine, pod: Pod, { name }: ContainerStatus): { text:
   return 'problem' in log ? { text: '', notices: [] } : { notices: [], ...log }
 }
 
+/** A stand-in announces itself with a banner in the container's log. */
 const isBanner = ({ kind }: Notice): boolean => kind === 'stand-in'
 
 /** In a modelled image, a stand-in takes the place of code that kubefold cannot run. */
@@ -210,6 +220,22 @@ function awaitedFileNote({ metadata, spec }: Pod, { name, ready, state }: Contai
   )
 }
 
+/** What the model of an image lacks in general, or which setting of this container it ignores. */
+function partialModelNote({ repository }: RegistryImage, pod: Pod, status: ContainerStatus): Bilingual | undefined {
+  const name = repository.split('/').at(-1)!
+  const hubName = repository.replace('docker.io/', '')
+  const container = pod.spec.containers.find((one) => one.name === status.name)
+  const partial = getOwn(PARTIAL_MODELS, hubName) ?? getOwn(PARTIAL_MODELS, name)
+  const lacking = partial ?? (container && (ignoredSetting(name, container) ?? ignoredUser(hubName, pod, container)))
+  return (
+    lacking &&
+    bilingual(
+      `For ${status.image}, kubefold does not model ${lacking.en}.`,
+      `对于 ${status.image}，kubefold 没有模拟${lacking['zh-cn']}。`,
+    )
+  )
+}
+
 function containerNotes(
   world: World,
   machine: Machine,
@@ -233,19 +259,7 @@ function containerNotes(
         `kubefold 没有模拟 ${status.image} 中的程序，而是运行替身程序（stand-in）。因此容器的入口点、用户、状态、端口、响应、日志和文件都与真实程序不同。`,
       ),
     ]
-  const name = image.repository.split('/').at(-1)!
-  const container = pod.spec.containers.find((one) => one.name === status.name)
-  const hubName = image.repository.replace('docker.io/', '')
-  const partial = getOwn(PARTIAL_MODELS, hubName) ?? getOwn(PARTIAL_MODELS, name)
-  const lacking = partial ?? (container && (ignoredSetting(name, container) ?? ignoredUser(hubName, pod, container)))
-  return [
-    lacking &&
-      bilingual(
-        `For ${status.image}, kubefold does not model ${lacking.en}.`,
-        `对于 ${status.image}，kubefold 没有模拟${lacking['zh-cn']}。`,
-      ),
-    ...logNotes(world, machine, pod, status),
-  ]
+  return [partialModelNote(image, pod, status), ...logNotes(world, machine, pod, status)]
 }
 
 export const imageNotes = (world: World): readonly Bilingual[] =>

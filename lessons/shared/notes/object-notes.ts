@@ -1,6 +1,11 @@
-/** Notes about objects that nothing in this cluster acts on, although the cluster of a tutorial usually has such a controller. */
+/**
+ * Notes about objects that nothing in this cluster acts on. A tutorial's cluster usually has add-ons that kubefold's presets lack. If a
+ * learner creates an Ingress, for example, and no Ingress controller runs, a note says so and gives the command that installs one.
+ *
+ * Each `NoteSource` looks for one such gap. It stays silent about a mistake that would fail on a real cluster too, such as a misspelt class.
+ */
 
-import type { Ingress, IngressClass, StorageClass } from '#engine/api/types.generated.ts'
+import type { Ingress, IngressClass, PersistentVolumeClaim, StorageClass } from '#engine/api/types.generated.ts'
 import { HOSTNAME_LABEL, INGRESS_CLASS_ANNOTATION, NO_PROVISIONER } from '#engine/api/well-known-names.ts'
 import { hasUnenforcedPolicies } from '#engine/cluster/policy-agents.ts'
 import { addOnLocation, PATCH_METRICS_SERVER } from '#engine/cluster/presets/add-ons.ts'
@@ -25,7 +30,8 @@ const install = (addOn: string): string => `kubectl apply -f ${addOnLocation(add
 const objectNames = (store: Store, resource: string): readonly string[] =>
   listObjects(store, resource).map(({ metadata }) => metadata.name)
 
-const MODELLED_PROVISIONERS = ['rancher.io/local-path', 'disk.csi.example.com', NO_PROVISIONER]
+const LOCAL_PATH_PROVISIONER = 'rancher.io/local-path'
+const MODELLED_PROVISIONERS = [LOCAL_PATH_PROVISIONER, 'disk.csi.example.com', NO_PROVISIONER]
 
 const MAKE_DEFAULT = 'kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true'
 
@@ -37,55 +43,78 @@ export const NO_DEFAULT_CLASS: Bilingual = joinBilingual(
   `\n  ${install('local-path-storage')}\n  ${MAKE_DEFAULT}`,
 )
 
-const claimNotes: NoteSource = (store, { isLaptop }) =>
-  listObjects(store, 'persistentvolumeclaims').flatMap(({ metadata, spec, status }) => {
-    const name = storageClassNameOf({ metadata, spec })
-    if (status?.phase !== 'Pending' || name === '' || spec.volumeName) return []
-    const mayBind = listObjects(store, 'persistentvolumes').some(
-      (volume) =>
-        (storageClassNameOf(volume) ?? '') === (name ?? '') &&
-        (volume.spec.claimRef?.name ?? metadata.name) === metadata.name,
-    )
-    if (mayBind) return []
-    if (name === undefined) return NO_DEFAULT_CLASS
-    const volumeClasses = listObjects(store, 'persistentvolumes').flatMap((volume) => storageClassNameOf(volume) || [])
-    const knownClasses = [...objectNames(store, 'storageclasses.storage.k8s.io'), ...volumeClasses]
-    if (isMisspelling(name, knownClasses)) return []
-    const storageClass = getObject(store, 'storageclasses.storage.k8s.io', name) as StorageClass | undefined
-    if (storageClass && MODELLED_PROVISIONERS.includes(storageClass.provisioner)) return []
-    // The class only labels the learner's own volumes, which are all taken.
-    if (!storageClass && volumeClasses.includes(name)) return []
-    if (isLaptop && !storageClass && name === 'standard')
-      return joinBilingual(
-        bilingual(
-          `The StorageClass "standard" has been deleted, so the claim ${metadata.name} stays Pending. To create the class again:`,
-          `StorageClass "standard" 已被删除，因此 PVC ${metadata.name} 会保持 Pending。要重新创建它，请运行：`,
-        ),
-        '\n  minikube addons enable default-storageclass',
-      )
-    const provided = (listObjects(store, 'storageclasses.storage.k8s.io') as readonly StorageClass[])
-      .filter(({ provisioner }) => provisioner === MODELLED_PROVISIONERS[0])
-      .map((one) => one.metadata.name)
-    const missingClass =
-      provided.length > 0
-        ? bilingual(`a StorageClass named "${name}"`, `名为 "${name}" 的 StorageClass`)
-        : bilingual('preinstalled StorageClasses', '预装的 StorageClass')
-    const missing = storageClass
-      ? bilingual(`the provisioner ${storageClass.provisioner}`, `制备器 ${storageClass.provisioner}`)
-      : missingClass
-    if (provided.length > 0)
-      return bilingual(
-        `kubefold does not model ${missing.en}, so the claim ${metadata.name} stays Pending without a matching PersistentVolume. To get a volume, create the claim again with one of these classes: ${provided.join(', ')}.`,
-        `kubefold 没有模拟${missing['zh-cn']}，因此没有匹配的 PersistentVolume 时，PVC ${metadata.name} 会保持 Pending。要获得卷，请用以下存储类之一重新创建 PVC：${provided.join('、')}。`,
-      )
+const STORAGE_CLASSES = 'storageclasses.storage.k8s.io'
+
+const storageClassNamed = (store: Store, name: string): StorageClass | undefined =>
+  getObject(store, STORAGE_CLASSES, name) as StorageClass | undefined
+
+/** Whether a claim is Pending, and no existing PersistentVolume is meant for it. */
+function needsProvisioning(store: Store, claim: PersistentVolumeClaim): boolean {
+  const className = storageClassNameOf(claim)
+  // With an empty class or the name of a volume, a claim asks for an existing volume.
+  if (claim.status?.phase !== 'Pending' || className === '' || claim.spec.volumeName) return false
+  return !listObjects(store, 'persistentvolumes').some(
+    (volume) =>
+      (storageClassNameOf(volume) ?? '') === (className ?? '') &&
+      (volume.spec.claimRef?.name ?? claim.metadata.name) === claim.metadata.name,
+  )
+}
+
+/** Whether a real cluster might provision a volume of this class, although kubefold does not. */
+function isUnmodelledClass(store: Store, name: string): boolean {
+  const storageClass = storageClassNamed(store, name)
+  if (storageClass) return !MODELLED_PROVISIONERS.includes(storageClass.provisioner)
+  const volumeClasses = listObjects(store, 'persistentvolumes').flatMap((volume) => storageClassNameOf(volume) || [])
+  // The class only labels the learner's own volumes, which are all taken.
+  if (volumeClasses.includes(name)) return false
+  return !isMisspelling(name, [...objectNames(store, STORAGE_CLASSES), ...volumeClasses])
+}
+
+/** Says what is missing for a claim of the class `name`, and how to get a volume instead. */
+function unmodelledClassNote(store: Store, { isLaptop }: World, claimName: string, name: string): Bilingual {
+  const storageClass = storageClassNamed(store, name)
+  if (isLaptop && !storageClass && name === 'standard')
     return joinBilingual(
       bilingual(
-        `kubefold does not model ${missing.en}, so a claim of the class "${name}" stays Pending without a matching PersistentVolume. Add the class local-path, and create the claim again with it:`,
-        `kubefold 没有模拟${missing['zh-cn']}，因此没有匹配的 PersistentVolume 时，存储类为 "${name}" 的 PVC 会保持 Pending。请添加存储类 local-path，并用它重新创建 PVC：`,
+        `The StorageClass "standard" has been deleted, so the claim ${claimName} stays Pending. To create the class again:`,
+        `StorageClass "standard" 已被删除，因此 PVC ${claimName} 会保持 Pending。要重新创建它，请运行：`,
       ),
-      `\n  ${install('local-path-storage')}`,
+      '\n  minikube addons enable default-storageclass',
     )
-  })
+  const usableClasses = (listObjects(store, STORAGE_CLASSES) as readonly StorageClass[])
+    .filter(({ provisioner }) => provisioner === LOCAL_PATH_PROVISIONER)
+    .map((one) => one.metadata.name)
+  const missingClass =
+    usableClasses.length > 0
+      ? bilingual(`a StorageClass named "${name}"`, `名为 "${name}" 的 StorageClass`)
+      : bilingual('preinstalled StorageClasses', '预装的 StorageClass')
+  const missing = storageClass
+    ? bilingual(`the provisioner ${storageClass.provisioner}`, `制备器 ${storageClass.provisioner}`)
+    : missingClass
+  if (usableClasses.length > 0)
+    return bilingual(
+      `kubefold does not model ${missing.en}, so the claim ${claimName} stays Pending without a matching PersistentVolume. To get a volume, create the claim again with one of these classes: ${usableClasses.join(', ')}.`,
+      `kubefold 没有模拟${missing['zh-cn']}，因此没有匹配的 PersistentVolume 时，PVC ${claimName} 会保持 Pending。要获得卷，请用以下存储类之一重新创建 PVC：${usableClasses.join('、')}。`,
+    )
+  return joinBilingual(
+    bilingual(
+      `kubefold does not model ${missing.en}, so a claim of the class "${name}" stays Pending without a matching PersistentVolume. Add the class local-path, and create the claim again with it:`,
+      `kubefold 没有模拟${missing['zh-cn']}，因此没有匹配的 PersistentVolume 时，存储类为 "${name}" 的 PVC 会保持 Pending。请添加存储类 local-path，并用它重新创建 PVC：`,
+    ),
+    `\n  ${install('local-path-storage')}`,
+  )
+}
+
+const claimNotes: NoteSource = (store, world) =>
+  listObjects(store, 'persistentvolumeclaims')
+    .filter((claim) => needsProvisioning(store, claim))
+    .flatMap((claim) => {
+      const className = storageClassNameOf(claim)
+      if (className === undefined) return NO_DEFAULT_CLASS
+      return isUnmodelledClass(store, className)
+        ? unmodelledClassNote(store, world, claim.metadata.name, className)
+        : []
+    })
 
 const NO_LOAD_BALANCER = bilingual(
   `kubefold does not model a load balancer in this preset, so the EXTERNAL-IP of a LoadBalancer Service stays <pending>. Use its node port. For a cluster that has one, ${START_LAPTOP.en}.`,
@@ -201,7 +230,10 @@ const settingNotes: NoteSource = (store) =>
     .flatMap((resource) => listObjects(store, resource))
     .flatMap(notesAbout)
 
-/** Failed pulls and starts have the reason `Failed`, and their own notes. kubectl has already warned about a Pod's fields. */
+/**
+ * Repeats the Events in which a component says that kubefold lacks something, because few learners read Events. Two kinds are left out.
+ * Failed pulls and starts have notes of their own in `image-notes.ts`, and kubectl has already warned about the fields of a Pod.
+ */
 const eventNotes: NoteSource = (store, { machines }) =>
   listObjects(store, 'events').flatMap(({ reason, message = '', involvedObject, source }) => {
     const raised = noticeQuotedIn(message, getSorted(machines, source?.host ?? '')?.notices)

@@ -1,6 +1,13 @@
 /**
- * The time axis. It gives room to what happens instead of to the time that passes, so a violation of 200 ms stays visible in a run of ten
- * minutes. A knot is a time that matters, and time is linear between two knots. A position is a percentage of the axis.
+ * The time axis of the player's chart. On a linear axis, an outage of 200 ms in a run of ten minutes would be less than a pixel wide. So
+ * this axis is not to scale. It first picks the times that matter, which are called knots, such as the start and the end of the outage.
+ * The stretch between two knots then gets a width that grows only with the logarithm of its length, and time is linear within it:
+ *
+ *     knot        0s     5m     5m0.2s    10m
+ *     position    6      45     57        96       in percent of the chart's width
+ *
+ * Several frames can have the same simulated time, and each still needs a position. So the axis works with instants. The instant of a
+ * frame is its time, plus a microsecond for each earlier frame with that time.
  */
 import type { Marker, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -14,13 +21,18 @@ export interface Axis {
 }
 
 const INSTANT: Millis = 0.001
-/** The states of the first and the last frame are drawn beyond these positions. */
+
+/** The positions of the first and the last knot. The margins show the states at the start and at the end. */
 const START = 6
 const END = 96
+
+/** In percent. If a value at the violation lasts for less of the axis than this, its end becomes a knot. */
 const LEAST_ROOM = 2
-/** The least room between two knots, and after the violation. Ten seconds get about 1. */
-const LEAST_GAP = 0.06
-const VIOLATION_GAP = 0.7
+
+/** The weight of a stretch is its share of the width, relative to the others. Ten seconds weigh about 1, and five minutes 2.5. */
+const LEAST_WEIGHT = 0.06
+const LEAST_WEIGHT_OF_VIOLATION = 0.7
+
 /** The number of properties whose violations get knots. */
 const MAX_VIOLATIONS = 3
 
@@ -34,56 +46,63 @@ export const frameAtInstant = (run: RecordedRun, instant: Millis): number =>
     run.frames.times.findLastIndex((time, frame) => time <= instant && instantOf(run, frame) <= instant),
   )
 
-/** The simulated time at an instant of the axis that this frame covers. It ends with the run. */
+/** What the clock shows at an instant during this frame: whole milliseconds, and no more than the length of the run. */
 export function timeOnClock(run: RecordedRun, frame: number, instant: Millis): Millis {
   const { times } = run.frames
   return Math.min(times[frame]! + Math.max(0, Math.floor(instant - times[frame]!)), times.at(-1)!)
 }
 
-/** A marker stands below the moment that tells of it. */
+/** If the story has a moment about this step or fault, the marker gets the instant of that moment, so that the two line up. */
 export function instantOfMarker(run: RecordedRun, { type, at }: Marker): Millis {
   const moment = run.moments.find((one) => one.type === type && run.frames.times[one.frame] === at)
   return moment ? instantOf(run, moment.frame) : at
 }
 
-/** Only the first run's moments are shown. */
-function knotsOf(run: RecordedRun, index: number): readonly Millis[] {
-  const violations = run.properties
-    .flatMap((property) => violationPeriodOf(run, property) ?? [])
-    .slice(0, MAX_VIOLATIONS)
-  const deadlines = run.properties
+/** The frames in which a property breaks or recovers, and those in which the deadline began that was missed at the violation. */
+function decisiveFrames(run: RecordedRun): readonly number[] {
+  const violations = run.properties.flatMap((property) => violationPeriodOf(run, property) ?? [])
+  const missedDeadlines = run.properties
     .flatMap(periodsOf)
     .filter(({ type, until }) => type === 'waiting' && until === run.frames.violationFrame)
   const lastRecoveries = run.properties.flatMap(
-    (one) => periodsOf(one).findLast(({ type }) => type === 'broken')?.until ?? [],
+    (property) => periodsOf(property).findLast(({ type }) => type === 'broken')?.until ?? [],
   )
-  const frames = [
-    0,
-    lastFrameOf(run),
-    ...(index === 0 ? run.moments.map(({ frame }) => frame) : []),
+  return [
+    ...violations.slice(0, MAX_VIOLATIONS).flatMap(({ from, until }) => [from, until ?? from]),
+    ...missedDeadlines.map(({ from }) => from),
     ...lastRecoveries.slice(0, MAX_VIOLATIONS),
-    ...deadlines.map(({ from }) => from),
-    ...violations.flatMap(({ from, until }) => [from, until ?? from]),
   ]
-  const movable = run.markers.filter(({ planIndex }) => planIndex !== undefined)
-  return [...frames.map((frame) => instantOf(run, frame)), ...movable.map((marker) => instantOfMarker(run, marker))]
 }
 
+/** The player tells the story of one run. The moments of a run that is only there for comparison get no knots. */
+function knotsOf(run: RecordedRun, tellsStory: boolean): readonly Millis[] {
+  const moments = tellsStory ? run.moments.map(({ frame }) => frame) : []
+  const frames = [0, lastFrameOf(run), ...moments, ...decisiveFrames(run)]
+  const movableFaults = run.markers.filter(({ planIndex }) => planIndex !== undefined)
+  return [...frames.map((frame) => instantOf(run, frame)), ...movableFaults.map((fault) => instantOfMarker(run, fault))]
+}
+
+/** Maps a value from one ascending scale to another. With `[0, 10]` and `[6, 96]`, 5 becomes 51. A value outside goes to the nearest end. */
 function interpolate(from: readonly number[], to: readonly number[], value: number): number {
   const next = from.findIndex((one) => one > value)
-  if (next <= 0) return to.at(next)!
+  if (next === 0) return to[0]!
+  if (next < 0) return to.at(-1)!
   const share = (value - from[next - 1]!) / (from[next]! - from[next - 1]!)
   return to[next - 1]! + share * (to[next]! - to[next - 1]!)
+}
+
+function weightOf(start: Millis, end: Millis, violation: Millis | undefined): number {
+  const weight = LEAST_WEIGHT + Math.log10(1 + (end - start) / 1000)
+  return start === violation ? Math.max(LEAST_WEIGHT_OF_VIOLATION, weight) : weight
 }
 
 function axisThrough(times: readonly Millis[], violation?: Millis): Axis {
   const knots = [...new Set(times)].sort((one, other) => one - other)
   const offsets = [0]
-  for (const [index, knot] of knots.slice(1).entries()) {
-    const room = LEAST_GAP + Math.log10(1 + (knot - knots[index]!) / 1000)
-    offsets.push(offsets[index]! + (knots[index] === violation ? Math.max(VIOLATION_GAP, room) : room))
-  }
-  const positions = offsets.map((offset) => START + ((END - START) * offset) / (offsets.at(-1) || 1))
+  for (let index = 1; index < knots.length; index++)
+    offsets.push(offsets.at(-1)! + weightOf(knots[index - 1]!, knots[index]!, violation))
+  const total = offsets.at(-1) || 1
+  const positions = offsets.map((offset) => START + ((END - START) * offset) / total)
   return {
     knots,
     positionOf: (time) => interpolate(knots, positions, time),
@@ -91,23 +110,30 @@ function axisThrough(times: readonly Millis[], violation?: Millis): Axis {
   }
 }
 
-/** One axis for all of the runs, so that their tracks line up. The values at which the player opens get room, however soon they change. */
-export function axisOf(runs: readonly RecordedRun[], further: readonly Millis[] = []): Axis {
-  const { knots, positionOf } = axisThrough([...runs.flatMap(knotsOf), ...further])
+/** The first instant after `start` at which any property changes its state or its value. */
+function nextChangeAfter(runs: readonly RecordedRun[], start: Millis): Millis | undefined {
+  const changes = runs.flatMap((run) =>
+    run.properties.flatMap((property) => property.changes.map(({ frame }) => instantOf(run, frame))),
+  )
+  return changes.filter((instant) => instant > start).sort((one, other) => one - other)[0]
+}
+
+/** One axis for all of the runs, so that their lines can be compared. The first is the one whose story is told. */
+export function axisOf(runs: readonly RecordedRun[], furtherKnots: readonly Millis[] = []): Axis {
+  const draft = axisThrough([...runs.flatMap((run, index) => knotsOf(run, index === 0)), ...furtherKnots])
   const broken = runs.find((run) => violationFrameOf(run) !== undefined)
-  if (!broken) return axisThrough(knots)
-  const opening = instantOf(broken, openingFrame(broken))
-  const hidden = runs
-    .flatMap((run) => run.properties.map(({ changes }) => changes.map(({ frame }) => instantOf(run, frame))))
-    .flatMap((times) => times.find((time) => time > opening) ?? [])
-    .filter((time) => positionOf(time) - positionOf(opening) < LEAST_ROOM)
-  return axisThrough(hidden.length > 0 ? [...knots, Math.min(...hidden)] : knots, opening)
+  if (!broken) return draft
+  // The player opens at the violation. The value that it shows there must be visible in the chart, however soon it changes.
+  const violation = instantOf(broken, openingFrame(broken))
+  const change = nextChangeAfter(runs, violation)
+  const isTooClose = change !== undefined && draft.positionOf(change) - draft.positionOf(violation) < LEAST_ROOM
+  return axisThrough(isTooClose ? [...draft.knots, change] : draft.knots, violation)
 }
 
 export const framePosition = (axis: Axis, run: RecordedRun, frame: number): number =>
   axis.positionOf(instantOf(run, frame))
 
-/** A moment wins over the frames that are nearly at its position. */
+/** The frame that a click at this position selects. A moment of the story counts as one percent nearer, so that it is easy to hit. */
 export function nearestFrame(axis: Axis, run: RecordedRun, position: number): number {
   const moments = new Set(run.moments.map(({ frame }) => frame))
   const distances = run.frames.times.map(

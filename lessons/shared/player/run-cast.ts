@@ -1,4 +1,11 @@
-/** Chooses the few actors that matter for a recorded run, and numbers their acts. The choice is the same in every frame. */
+/**
+ * Chooses which components of Kubernetes are shown as actors in the picture of a recorded run. Those actors are the run's cast. A dozen
+ * controllers may act in a run, but the picture has room for one or two above the nodes, and perhaps for a kubelet in each node.
+ *
+ * Suppose that a node loses power. The node controller waits for its heartbeat and later evicts its Pods, the ReplicaSet controller creates
+ * new ones, and the scheduler binds them. The wait explains the outage best, and the new Pods come next. So a picture with two places
+ * shows the node controller and the ReplicaSet controller, and leaves out the scheduler. The choice is the same in every frame.
+ */
 import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Involvement, RunActivity } from '#engine/check/model/runs/run-activity.ts'
 import type { Act, Actor, Subject, Wait, WaitReason } from '#engine/cluster/acts/act.ts'
@@ -10,6 +17,7 @@ import type { ActStep } from '../drawing/acts/steps.ts'
 import type { ActivityType } from '../drawing/acts/strings.ts'
 import { violationFrameOf } from './run.ts'
 
+/** Acts that are told in one message, such as "creates web B and web C". */
 export interface TimedStep extends ActStep {
   /** When it is complete, and so are all steps before it. */
   readonly at: Millis
@@ -41,7 +49,7 @@ export interface Room {
  * What explains a run best comes first: a long wait, then a decision about a Pod, and then the routine that follows each new Pod. An
  * actor that does none of these is not drawn.
  */
-const TELLING: readonly ActivityType[] = [
+const BY_IMPORTANCE: readonly ActivityType[] = [
   'heartbeat',
   'toleration',
   'mark-silent',
@@ -75,24 +83,36 @@ const appearancesIn = ({ acts, waits }: RunActivity): readonly Appearance[] =>
     ...waits.map((wait) => ({ name: castNameOf(actorOf(wait)), type: wait.reason.type, at: wait.at })),
   ].sort((one, other) => one.at - other.at)
 
-/**
- * What happens up to the violation ranks before what follows it. The target of a fault has a box already, and kube-proxy matters only
- * if the picture has a Service.
- */
-function centralActors(run: RecordedRun, appearances: readonly Appearance[], count: number): readonly CastName[] {
-  const violation = run.frames.times[violationFrameOf(run) ?? -1] ?? Number.POSITIVE_INFINITY
-  const rankOf = ({ type, at }: Appearance): number => TELLING.indexOf(type) + (at > violation ? TELLING.length : 0)
-  const isHit = (name: CastName): boolean =>
-    run.markers.some(({ fault, effect }) => !effect && fault && CAST[name].programs.includes(fault.target))
-  const hasService = run.frames.parts.some(({ changes }) => changes[0]?.state?.kind === 'Service')
-  const namesIn = (some: readonly Appearance[]): readonly CastName[] => unique(some.flatMap(({ name }) => name ?? []))
-  const telling = appearances.filter(({ name, type }) => name !== 'kubelet' && TELLING.includes(type))
-  const chosen = namesIn(telling.toSorted((one, other) => rankOf(one) - rankOf(other)))
-    .filter((name) => !isHit(name) && (name !== 'kube-proxy' || hasService))
-    .slice(0, count)
-  return namesIn(appearances).filter((name) => chosen.includes(name))
+/** A lower rank is more important. Whatever happens after the violation cannot have caused it, and so ranks behind all that came before. */
+function rankOf(run: RecordedRun, { type, at }: Appearance): number {
+  const violationFrame = violationFrameOf(run)
+  const isAfterViolation = violationFrame !== undefined && at > run.frames.times[violationFrame]!
+  return BY_IMPORTANCE.indexOf(type) + (isAfterViolation ? BY_IMPORTANCE.length : 0)
 }
 
+function mayStandAboveNodes({ frames, markers }: RecordedRun, name: CastName): boolean {
+  if (name === 'kubelet') return false
+  // The target of a fault has a box already.
+  if (markers.some(({ fault, effect }) => !effect && fault && CAST[name].programs.includes(fault.target))) return false
+  const hasService = frames.parts.some(({ changes }) => changes[0]?.state?.kind === 'Service')
+  return name !== 'kube-proxy' || hasService
+}
+
+const actorsIn = (appearances: readonly Appearance[]): readonly CastName[] =>
+  unique(appearances.flatMap(({ name }) => name ?? []))
+
+/** The `count` actors with the most important acts or waits, in the order of their first appearance. */
+function centralActors(run: RecordedRun, appearances: readonly Appearance[], count: number): readonly CastName[] {
+  const ranked = appearances
+    .filter(({ type }) => BY_IMPORTANCE.includes(type))
+    .sort((one, other) => rankOf(run, one) - rankOf(run, other))
+  const chosen = actorsIn(ranked)
+    .filter((name) => mayStandAboveNodes(run, name))
+    .slice(0, count)
+  return actorsIn(appearances).filter((name) => chosen.includes(name))
+}
+
+/** Groups the acts into numbered steps. */
 function stepsOf(acts: readonly Act[]): readonly TimedStep[] {
   const groups: { readonly acts: Act[] }[] = []
   for (const act of acts) {
@@ -107,7 +127,7 @@ function stepsOf(acts: readonly Act[]): readonly TimedStep[] {
   })
 }
 
-/** Nothing depends on it yet, and it would hide what the kubelet has just done. */
+/** The wait for a liveness probe that has not failed is left out. It would replace the message about what the kubelet has just done. */
 const isFirstLivenessProbe = (reason: WaitReason): boolean =>
   reason.type === 'probe' && reason.probe === 'liveness' && reason.failures === 0
 
@@ -121,7 +141,7 @@ export function castOf(run: RecordedRun, room: Room): RunCast {
   const isShown = (actor: Actor, type: ActivityType): boolean => {
     const name = castNameOf(actor)
     if (name !== 'kubelet') return central.some((one) => one === name)
-    // A drawing has each Pod once, so it cannot show that a kubelet learns of one.
+    // A Pod is drawn on its node as soon as it is bound, so nothing would change when the kubelet receives it.
     return hasKubelets && !isRoutine(actor, type) && type !== 'receive'
   }
   const acts = activity.acts

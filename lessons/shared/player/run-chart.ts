@@ -1,4 +1,9 @@
-/** The chart of one property, with its threshold or deadline, and the periods in which it is broken. It is also the slider for the time. */
+/**
+ * Draws the chart of one property below the player's picture. For "web has at least 2 ready Pods", it has a line of steps for the number of
+ * ready Pods, a level line at the threshold 2, and a red band that says "broken for 200ms". The chart is also the slider for the time.
+ *
+ * `series.ts` decides what is plotted, and `axis.ts` where a time lies. Horizontal positions are in percent, and vertical ones in pixels.
+ */
 import { type ComponentChildren, h } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { PropertyTrack, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
@@ -28,6 +33,7 @@ interface RunChartProps {
 }
 
 interface Plot extends RunChartProps {
+  /** The distance of a value from the top of the chart. */
   readonly y: (value: number) => number
   /** The position at which the line ends. */
   readonly end: number
@@ -43,23 +49,28 @@ const TICK_GAPS = { en: 48, 'zh-cn': 62 } as const
 const TICK_SIZE = 11
 const USUAL_WIDTH = 560
 
-/** `shows` selects the points, by their index. */
+/** A line of steps: each point is a level stretch that lasts until the next one. `shows` selects the points, by their index. */
 function line(
   { axis, y, end }: Plot,
   run: RecordedRun,
   { points }: Series,
-  name: string,
+  className: string,
   shows = (_index: number): boolean => true,
 ): ComponentChildren {
-  const last = Math.min(end, 100 - axis.positionOf(axis.knots.at(-1)!) + axis.positionOf(run.frames.times.at(-1)! + 1))
+  // The line goes on beyond its last frame by the margin of the axis, so that its last value is visible.
+  const margin = 100 - axis.positionOf(axis.knots.at(-1)!)
+  const last = Math.min(end, margin + axis.positionOf(run.frames.times.at(-1)! + 1))
+  const isDrawn = (index: number): boolean => points[index]?.value !== undefined && shows(index)
   const steps = points.map(({ frame, value }, index) => {
+    const next = points[index + 1]
     const from = frame === 0 ? 0 : framePosition(axis, run, frame)
-    const to = Math.min(last, points[index + 1] ? framePosition(axis, run, points[index + 1]!.frame) : last)
-    if (value === undefined || from > last || !shows(index)) return ''
-    return `${points[index - 1]?.value === undefined || !shows(index - 1) ? 'M' : 'L'}${from.toFixed(2)} ${y(value)}H${to.toFixed(2)}`
+    const to = next ? Math.min(last, framePosition(axis, run, next.frame)) : last
+    if (!isDrawn(index) || from > last) return ''
+    // In an SVG path, `L` joins the previous stretch, and `M` starts anew after a gap.
+    return `${isDrawn(index - 1) ? 'L' : 'M'}${from.toFixed(2)} ${y(value!)}H${to.toFixed(2)}`
   })
   const stretched = { viewBox: `0 0 100 ${HEIGHT}`, preserveAspectRatio: 'none' }
-  return h('svg', stretched, h('path', { class: name, d: steps.join('') }))
+  return h('svg', stretched, h('path', { class: className, d: steps.join('') }))
 }
 
 /** A wait that is shorter than its deadline says so, because its band ends early. `length` is how much of the period is drawn. */
@@ -73,20 +84,21 @@ function periodText({ property, strings }: Plot, type: Period['type'], length: M
   return isOver && length > 0 ? strings.lasting(strings.states.broken, rough) : strings.states.broken
 }
 
-/** The violation always has a label. A wait has one if there is room. */
+/** A band for each period in which the property is broken, or a deadline runs. The violation always has a label, and others if it fits. */
 function periods(plot: Plot): ComponentChildren {
   const { run, property, axis, end, width, instant, hidesFuture } = plot
   const { times } = run.frames
   const violation = violationPeriodOf(run, property)
   return periodsOf(property).map(({ type, from, until }) => {
     const x = framePosition(axis, run, from)
-    if (x > end || (type !== 'broken' && (type !== 'waiting' || !property.deadline))) return undefined
+    const hasBand = type === 'broken' || (type === 'waiting' && property.deadline)
+    if (!hasBand || x > end) return undefined
     const to = Math.min(end, until === undefined ? end : framePosition(axis, run, until))
     const length = Math.min(times.at(until ?? -1)!, hidesFuture ? instant : Number.POSITIVE_INFINITY) - times[from]!
     const text = periodText(plot, type, length, until !== undefined && !hidesFuture)
-    const half = (50 * textWidth(text)) / width
-    const middle = clamp((x + to) / 2, half, 100 - half)
-    const hasLabel = from === violation?.from || to - x > 2 * half
+    const halfOfText = (50 * textWidth(text)) / width
+    const middle = clamp((x + to) / 2, halfOfText, 100 - halfOfText)
+    const hasLabel = from === violation?.from || to - x > 2 * halfOfText
     return el(
       `g.player-period.is-${type}`,
       h('rect', { x: percent(x), width: percent(Math.max(to - x, 0.5)), height: BOTTOM + 4 }),
@@ -95,6 +107,7 @@ function periods(plot: Plot): ComponentChildren {
   })
 }
 
+/** The labels of both axes, and the breaks of the time axis. A level is left out if it is too near to a more important one. */
 function axes({ run, before, axis, y, end, width, strings }: Plot, levels: readonly Level[]): ComponentChildren {
   const named: Level[] = []
   for (const level of levels)
@@ -131,6 +144,7 @@ export function RunChart(props: RunChartProps): ComponentChildren {
   const series = seriesOf(property, strings, formerProperty)
   const { label, points, threshold } = series
   const formerSeries = formerProperty && seriesOf(formerProperty, strings)
+  // The earlier run is only drawn if it measures the same thing.
   const former = formerSeries?.label === label ? formerSeries : undefined
   const levels = [...series.levels, ...(former?.levels ?? [])]
   const values = [...levels.map(({ value }) => value), threshold?.value ?? 0]

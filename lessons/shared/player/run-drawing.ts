@@ -1,4 +1,15 @@
-/** Translates one frame of a run to a drawing. Whatever the run ever has keeps its place in every frame. */
+/**
+ * Translates one frame of a recorded run to a drawing (`../drawing/model.ts`). A run has nodes, Pods and parts. A part is anything else
+ * that the run is about, and it names its own row. From top to bottom, a typical drawing has:
+ *
+ *     top       The customer gets: No answer      and the targets of faults, such as the cluster's DNS
+ *     middle    Service web: no ready Pod
+ *     lower     further parts, if any
+ *     nodes     node-1 [web A]   node-2 [web B]
+ *     bottom    a disk                            and a note about what the recording has left out
+ *
+ * Whatever appears at any time in the run keeps its place in every frame, so that nothing moves when the reader steps through it.
+ */
 import type { RecordedRun, Sentence } from '#engine/check/model/runs/recorded-run.ts'
 import { type PartState, stateAt, type Track } from '#engine/check/model/runs/run-frames.ts'
 import type { Language } from '#engine/diagnosis/text/cause-text.ts'
@@ -11,9 +22,10 @@ import { withShortNames } from './short-names.ts'
 
 export { partIdOf } from './drawn-faults.ts'
 
+/** The top and the middle row become one if they have no more boxes than this together, and no link leads down to the middle one. */
 const MAX_SIDE_BY_SIDE = 2
 
-/** These parts are no records in the API server, so they must not be drawn as cards. */
+/** A drawing takes an unknown kind for an API object, and draws it as a card. These parts are not, so they get kinds that it knows. */
 const DRAWN_KINDS = new Map([
   ['Host', 'Component'],
   ['Measure', 'Note'],
@@ -33,6 +45,7 @@ function partBox(at: DrawnFrame, track: Track<PartState>): Box {
   const states = track.changes.flatMap(({ state }) => state ?? [])
   const current = stateAt(track, at.frame)
   const { kind, title, caption, note } = current ?? states[0]!
+  // An empty text keeps the line free for a text that the part has in another frame.
   const roomFor = (field: 'caption' | 'text'): string | undefined =>
     states.some((state) => state[field]) ? '' : undefined
   return {
@@ -48,6 +61,7 @@ function partBox(at: DrawnFrame, track: Track<PartState>): Box {
   }
 }
 
+/** A recording is limited in size. This box says how much it has left out, as in `3 more objects · 20 more acts`. */
 function omissionBoxes({ run, language }: DrawnFrame): readonly Box[] {
   const { pods, nodes, frames } = run.frames.omitted
   const { notShown, objects, changes, acts } = DRAWING_STRINGS[language]
@@ -70,20 +84,22 @@ const recordedLinks = (at: DrawnFrame): readonly Link[] =>
     return { id: track.label, from, to, type, label: plainText(at, text), tone: status }
   })
 
-/** Lines to a hundred tiles would hide them. Such a node gets one line from each source, which fails if any of its Pods does. */
+/** The link that stands for several: one that fails if there is any, or else one that carries requests. */
+const mostImportant = (links: readonly Link[]): Link =>
+  links.find(({ type }) => type === 'failing') ?? links.find(({ type }) => type === 'flowing') ?? links[0]!
+
+/** Where Pods are tiles, a line to each would hide them. So the links from one source to the Pods of a node become one link to that node. */
 function bundled(links: readonly Link[], nodes: readonly Area[]): readonly Link[] {
-  const nodeOfTile = new Map<string | undefined, string>(
-    nodes.flatMap(({ id, boxes, isDense }) =>
-      isDense ? boxes.flatMap((box) => (box ? [[box.id, id] as const] : [])) : [],
-    ),
-  )
-  const toTiles = links.filter(({ to }) => nodeOfTile.has(to))
-  const bundles = [...groupBy(toTiles, ({ from, to }) => `${from} → ${nodeOfTile.get(to)}`)].map(([id, group]) => {
-    const shown =
-      group.find(({ type }) => type === 'failing') ?? group.find(({ type }) => type === 'flowing') ?? group[0]!
-    return { ...shown, id, to: nodeOfTile.get(shown.to) }
+  const nodeOfPod = new Map<string | undefined, string>()
+  for (const node of nodes.filter(({ isDense }) => isDense))
+    for (const pod of node.boxes) if (pod) nodeOfPod.set(pod.id, node.id)
+  const toTiles = links.filter(({ to }) => nodeOfPod.has(to))
+  const others = links.filter(({ to }) => !nodeOfPod.has(to))
+  const bundles = [...groupBy(toTiles, ({ from, to }) => `${from} → ${nodeOfPod.get(to)}`)].map(([id, group]) => {
+    const link = mostImportant(group)
+    return { ...link, id, to: nodeOfPod.get(link.to) }
   })
-  return [...links.filter(({ to }) => !nodeOfTile.has(to)), ...bundles]
+  return [...others, ...bundles]
 }
 
 export function drawingOf(run: RecordedRun, frame: number, language: Language): Drawing {

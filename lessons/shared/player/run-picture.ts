@@ -1,4 +1,7 @@
-/** The picture of a run at one time: the clock, the cluster with its actors, and the list of their latest acts. */
+/**
+ * The picture in the middle of the player, at one time of a recorded run. From top to bottom, it has a clock, the drawing of the cluster
+ * with the controllers and kubelets that act in it, and a list of their latest acts, such as "Scheduler: chooses node-1 for web D".
+ */
 import { type ComponentChildren, h } from 'preact'
 import { useMemo, useRef } from 'preact/hooks'
 import type { Millis } from '#engine/std/time.ts'
@@ -18,7 +21,7 @@ export interface RunPictureProps
     Pick<DrawingProps, 'label' | 'isPaused' | 'onAction' | 'expectedWidth'> {
   /** The reader has stepped to the act at this time. It is undefined until a script has run, and the clock is then left out. */
   readonly onTime: ((time: Millis) => void) | undefined
-  /** The reader's faults replace the run with another. The picture keeps room for any actors, so that it does not change its size. */
+  /** Keeps room for actors even if this run has none. The picture then keeps its size when the reader adds a fault, and so gets another run. */
   readonly keepsRoom?: boolean
   /** Adds what the reader can click. */
   readonly adapt?: (drawing: Drawing) => Drawing

@@ -1,4 +1,10 @@
-/** What the player derives from a recorded run. */
+/**
+ * Answers the player's questions about a recorded run: at which frame to open it, which property to chart, and when that was broken.
+ *
+ * A frame is a recorded state of the cluster, and is known by its index. A property is an expectation of a Check, or an expression that the
+ * reader watches. The violation is the frame at which an expectation broke. Where a function takes `before`, that is a run of the same
+ * steps and faults before the reader changed the manifests.
+ */
 import type { PropertyState, PropertyTrack, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
 
@@ -16,10 +22,11 @@ export const frameAtTime = ({ frames }: RecordedRun, time: Millis): number =>
 
 /** The violation. A run without one opens where the run `before` it broke, or else at its last moment. */
 export function openingFrame(run: RecordedRun, before?: RecordedRun): number {
-  const former = before && violationFrameOf(before)
-  const withoutViolation =
-    former === undefined ? run.moments.at(-1)?.frame : frameAtTime(run, before!.frames.times[former]!)
-  return violationFrameOf(run) ?? withoutViolation ?? lastFrameOf(run)
+  const violation = violationFrameOf(run)
+  if (violation !== undefined) return violation
+  const formerViolation = before && violationFrameOf(before)
+  if (formerViolation !== undefined) return frameAtTime(run, before!.frames.times[formerViolation]!)
+  return run.moments.at(-1)?.frame ?? lastFrameOf(run)
 }
 
 export const propertyStateAt = ({ changes }: PropertyTrack, frame: number): PropertyState =>

@@ -1,9 +1,16 @@
-/** What the chart of a property plots: the number or the answer that it measures, or else its state. */
+/**
+ * Decides what the chart of a property plots. A property is one expectation of a Check, and the first of these that it has is plotted:
+ *
+ *     a number         "ready Pods of web" goes from 2 to 1 and back, with a line at the threshold "must be at least 2".
+ *     yes or no        "http://web/ answers" goes from yes to no.
+ *     only its state   The line goes from "holds" to "broken".
+ */
 import type { MeasuredValue, PropertyState, PropertyTrack } from '#engine/check/model/runs/recorded-run.ts'
 import { measureOf } from '#engine/check/model/runs/run-measure.ts'
 import { countTicks } from '../format.ts'
 import type { PlayerStrings } from './strings.ts'
 
+/** A height in the chart, with its label on the vertical axis. */
 export interface Level {
   readonly value: number
   readonly text: string
@@ -22,7 +29,7 @@ const STATE_VALUES = { holds: 1, waiting: 0.5, broken: 0, idle: undefined } as c
 
 const levelOf = (value: number): Level => ({ value, text: String(value) })
 
-/** A reader's expression whose value is a text has no line, but it has that text. */
+/** An expression that the reader watches (`isWatch`) may have a text as its value, such as `Running`. The legend then shows that text. */
 function seriesOfStates({ changes, title, isWatch }: PropertyTrack, { states, language }: PlayerStrings): Series {
   const waits = changes.some(({ state }) => state.type === 'waiting')
   const types = ['holds', 'broken', ...(waits ? (['waiting'] as const) : [])] as const
@@ -37,17 +44,22 @@ function seriesOfStates({ changes, title, isWatch }: PropertyTrack, { states, la
   }
 }
 
-/** The answer to a question of the condition, such as whether a URL responds, if it differs when the property breaks. */
-function seriesOfAnswers(
-  { changes, isWatch, title }: PropertyTrack,
-  { answers, language }: PlayerStrings,
-): Series | undefined {
-  const answerIn = ({ values }: PropertyState, { label }: MeasuredValue): string | undefined =>
-    values.find((one) => one.label.en === label.en)?.text
-  const [held, broken] = ['holds', 'broken'].map((type) => changes.find(({ state }) => state.type === type)?.state)
-  const question = (broken ?? held ?? changes[0]?.state)?.values
-    .filter(({ text }) => text === 'true' || text === 'false')
-    .find((one) => !held || !broken || answerIn(held, one) !== one.text)
+const answerIn = ({ values }: PropertyState, question: MeasuredValue): string | undefined =>
+  values.find(({ label }) => label.en === question.label.en)?.text
+
+/** A condition may ask several questions, as `answers(a) && answers(b)` does. This is the first whose answer changes when it breaks. */
+function decidingQuestion({ changes }: PropertyTrack): MeasuredValue | undefined {
+  const held = changes.find(({ state }) => state.type === 'holds')?.state
+  const broken = changes.find(({ state }) => state.type === 'broken')?.state
+  const { values = [] } = broken ?? held ?? changes[0]?.state ?? {}
+  const questions = values.filter(({ text }) => text === 'true' || text === 'false')
+  if (!held || !broken) return questions[0]
+  return questions.find((question) => answerIn(held, question) !== question.text)
+}
+
+function seriesOfAnswers(property: PropertyTrack, { answers, language }: PlayerStrings): Series | undefined {
+  const { changes, isWatch, title } = property
+  const question = decidingQuestion(property)
   if (!question) return undefined
   const levels = new Map<string | undefined, Level>([
     ['true', { value: 1, text: question.answers?.yes[language] ?? answers.yes }],
@@ -73,12 +85,19 @@ export function seriesOf(property: PropertyTrack, strings: PlayerStrings, former
   const isWhole = !unit && points.every(({ value }) => Number.isInteger(value))
   const byFrame = new Map(points.map((point) => [point.frame, point]))
   const sorted = points.toSorted((one, other) => one.value - other.value)
-  const extremes = [...sorted.slice(-1), ...sorted.slice(0, 1).filter(({ value }) => value < 0)]
-  const round = isWhole || unit === 'requests' ? countTicks(Math.max(0, sorted.at(-1)?.value ?? 0)) : []
+  const highest = sorted.slice(-1)
+  const lowestIfNegative = sorted.slice(0, 1).filter(({ value }) => value < 0)
+  const roundCounts = isWhole || unit === 'requests' ? countTicks(Math.max(0, sorted.at(-1)?.value ?? 0)) : []
   return {
     label: (property.isWatch ? property.title : label)[strings.language],
     points: property.changes.map(({ frame }) => byFrame.get(frame) ?? { frame, value: undefined, text: '' }),
-    levels: [...extremes, levelOf(0), ...(threshold ? [threshold] : []), ...round.map(levelOf)],
+    levels: [
+      ...highest,
+      ...lowestIfNegative,
+      levelOf(0),
+      ...(threshold ? [threshold] : []),
+      ...roundCounts.map(levelOf),
+    ],
     threshold: threshold && {
       value: threshold.value,
       text: strings.threshold(strings.bounds[threshold.type], threshold.text),

@@ -1,4 +1,9 @@
-/** The heading of a run: its verdict, what broke, and why. */
+/**
+ * Words the heading of the player: the verdict of a run, the title of the expectation that decides it, and a summary. For example:
+ *
+ *     web has at least 2 ready Pods    Broken
+ *     At 5m, for 200ms · found in run 14 · shrunk from 6 faults to 2
+ */
 import type { PropertyTrack, RecordedRun, RunOrigin } from '#engine/check/model/runs/recorded-run.ts'
 import type { Language } from '#engine/diagnosis/text/cause-text.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -29,6 +34,7 @@ function violationText(run: RecordedRun, property: PropertyTrack, strings: Playe
   return period.until === undefined ? strings.brokenFrom(textOf(at)) : strings.brokenFor(textOf(at), textOf(length))
 }
 
+/** A run has the worst verdict of its expectations. `before` is the same plan before a change, and `origin` the search that found the run. */
 export function headlineOf(
   run: RecordedRun,
   before: RecordedRun | undefined,

@@ -1,4 +1,12 @@
-/** Where the reader is in a run, and the ways to move: to a frame, from moment to moment, or by playing. */
+/**
+ * Keeps the reader's position in a recorded run, which is called the cursor. It moves in three sizes of step:
+ *
+ *     by moment    Back and Next go through the few frames that tell the story, such as "node-1 loses power".
+ *     by frame     The chart is a slider over all frames. A frame is any recorded change, such as a Pod that becomes ready.
+ *     by time      The buttons of the clock go to the acts of controllers, which may lie between two frames.
+ *
+ * A run can also play by itself. It then pauses at each moment, hurries through the frames in between, and stops at the violation.
+ */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -32,11 +40,14 @@ export interface Cursor {
   readonly toTime: (time: Millis) => void
 }
 
+/** Where the reader has moved to. It is forgotten when the player gets another run. */
 interface Position {
   readonly run: RecordedRun
   readonly frame: number
+  /** The index of the moment that was chosen, or -1 if the move was to a frame or a time. */
   readonly moment: number
   readonly isPlaying: boolean
+  /** Set if the move was to a time. */
   readonly time?: Millis | undefined
 }
 
@@ -53,24 +64,27 @@ function momentAt({ moments }: RecordedRun, frame: number, chosen = -1): number 
   return violation >= 0 ? violation : moments.findLastIndex((one) => one.frame <= frame)
 }
 
-/** A repaired run rarely has a frame at the former violation. So in the frame that covers it, the cursor stands at that violation. */
+/**
+ * Where the cursor stands on the axis. Suppose that the run `before` broke at 30 s, and that the repaired run has frames only at 10 s and
+ * 50 s. In the frame of 10 s, the cursor then stands at 30 s, where the reader wants to compare the two, unless `isExact` is set.
+ */
 function instantAt({ run, before }: CursorProps, frame: number, isExact: boolean): Millis {
   const former = before && violationFrameOf(before)
   const coversFormer = former !== undefined && frame === frameAtTime(run, before!.frames.times[former]!)
   return coversFormer && !isExact ? instantOf(before!, former) : instantOf(run, frame)
 }
 
-export function useCursor({ run, before, frame: given, onFrame, playsAtFirst }: CursorProps): Cursor {
+export function useCursor({ run, before, frame: controlledFrame, onFrame, playsAtFirst }: CursorProps): Cursor {
   const [stored, store] = useState<Position>()
-  const own = stored?.run.frames === run.frames ? stored : undefined
+  const position = stored?.run.frames === run.frames ? stored : undefined
   const last = lastFrameOf(run)
   const clamped = (wanted: number): number => Math.max(0, Math.min(last, wanted))
-  const frame = clamped(given ?? own?.frame ?? openingFrame(run, before))
-  const moment = momentAt(run, frame, own?.moment)
-  const time = own?.frame === frame ? own.time : undefined
+  const frame = clamped(controlledFrame ?? position?.frame ?? openingFrame(run, before))
+  const moment = momentAt(run, frame, position?.moment)
+  const time = position?.frame === frame ? position.time : undefined
   const isBetweenFrames = time !== undefined && time > run.frames.times[frame]!
   const isAtMoment = run.moments[moment]?.frame === frame && !isBetweenFrames
-  const isPlaying = own?.isPlaying ?? false
+  const isPlaying = position?.isPlaying ?? false
 
   function move(wanted: number, chosen: number, plays: boolean, exactTime?: Millis): void {
     store({ run, frame: clamped(wanted), moment: chosen, isPlaying: plays, time: exactTime })
@@ -90,13 +104,13 @@ export function useCursor({ run, before, frame: given, onFrame, playsAtFirst }: 
     if (!isPlaying) return undefined
     const timer = setTimeout(advance, isAtMoment ? MOMENT_PAUSE : FRAME_PAUSE)
     return () => clearTimeout(timer)
-  }, [own, frame])
+  }, [position, frame])
 
   useLayoutEffect(() => {
     if (playsAtFirst && !prefersReducedMotion()) move(0, 0, true)
   }, [])
 
-  const isExact = time !== undefined || frame === violationFrameOf(run) || (isAtMoment && own?.moment === moment)
+  const isExact = time !== undefined || frame === violationFrameOf(run) || (isAtMoment && position?.moment === moment)
   const instant = isBetweenFrames ? time : instantAt({ run, before }, frame, isExact)
   return {
     frame,

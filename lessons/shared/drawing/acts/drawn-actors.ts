@@ -1,4 +1,14 @@
-/** Translates the recent steps and the waits of a cluster to the actors of a drawing, and to their arrows. */
+/**
+ * Decides what an actor says in a drawing, and where it points. An actor is a component of Kubernetes, such as the scheduler or a kubelet,
+ * and is drawn as a circle with one message. The first of these that applies is that message:
+ *
+ *     stopped    kubelet is not running
+ *     acting     kubelet starts web A                               with an arrow to web A
+ *     waiting    kubelet backs off, restarts web A in 6 s           with a line to web A, and a ring that runs out
+ *     waiting    ReplicaSet controller counts 1 Pod, but wants 2    just before it acts on what it has noticed
+ *     acted      kubelet starts web A                               its last act, without an arrow
+ *     idle       kubelet watches the containers here                its job
+ */
 import type { Act, Actor, Subject, Wait } from '#engine/cluster/acts/act.ts'
 import { jsonEquals } from '#engine/std/json-value.ts'
 import { distinctBy } from '#engine/std/lists.ts'
@@ -46,6 +56,7 @@ export interface DrawnActor {
 
 export const actorId = ({ name, node = '' }: ShownActor): string => `actor ${name} ${node}`
 
+/** Whether the drawn actor stands for this program. The drawn node controller, for example, stands for two. */
 export const plays = ({ name, node }: ShownActor, actor: Actor): boolean =>
   castNameOf(actor) === name && (node === undefined || node === actor.name)
 
@@ -61,7 +72,7 @@ interface Speech extends Omit<ActorLook, 'icon'> {
 /** Waits that end within this time of each other are shown as one. */
 const SAME_END: Millis = 1000
 
-/** Such a wait must not hide one that ends in a restart, or one during which requests fail. */
+/** An actor shows only one wait. These come last, so that they do not hide one that ends in a restart, or one during which requests fail. */
 const isHarmless = ({ reason }: Wait): boolean =>
   (reason.type === 'probe' && reason.probe === 'readiness') || (reason.type === 'proxy-sync' && !reason.isLeaving)
 
@@ -88,7 +99,6 @@ function noticeSpeech(context: ActorContext, shown: ShownActor): Speech | undefi
   return { state: 'waiting', text: noticeText(context, acts), subjects: acts.map(({ subject }) => subject) }
 }
 
-/** An actor shows its present act, or else its wait, or else what it has noticed, or else its last act, or else its job. */
 function speechOf(context: ActorContext, shown: ShownActor): Speech {
   const { language, activity } = context
   const member = CAST[shown.name]

@@ -1,4 +1,12 @@
-/** Decides which acts are told together, as in "creates web B and web C". It needs no cluster, so it also serves a recorded run. */
+/**
+ * Decides which acts a drawing tells in one message. Such a group of acts is a step. When a Deployment gets two more Pods, the acts may
+ * come in this order, within a few milliseconds:
+ *
+ *     create web B,  bind web B,  create web C,  bind web C
+ *
+ * They become two steps: "creates web B and web C", and then "chooses nodes for web B and web C". This needs only the acts, and no cluster,
+ * so it also serves a recorded run.
+ */
 import type { Act, Action } from '#engine/cluster/acts/act.ts'
 import { jsonEquals } from '#engine/std/json-value.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -28,8 +36,9 @@ function continuesStep({ acts }: Group, act: Act, maxGap: Millis): boolean {
 }
 
 /**
- * The index of the step that the act belongs to, or -1. The chains of several Pods overlap, so that need not be the last step. But an
- * act never moves in front of one that may have caused it, which is one on the same object or on another kind.
+ * The index of the step that the act joins, or -1 if it starts a new one. It may join a step before the last, as "create web C" does above,
+ * and is then told earlier than it happened. That must not put an effect before its cause. So it may only overtake acts on other objects
+ * of its own kind, such as other Pods.
  */
 export function stepFor(steps: readonly Group[], act: Act, maxGap = IMMEDIATE): number {
   const index = steps.findLastIndex((step) => continuesStep(step, act, maxGap))

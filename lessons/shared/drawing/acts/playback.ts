@@ -1,6 +1,9 @@
 /**
- * Decides which scene of a run the reader sees. A chain of acts takes milliseconds, so each act is shown for a while before the next one
- * may follow. The scenes are already computed, and so the pace changes no result. All times here are real ones.
+ * Slows a run down for the reader. After `kubectl scale`, a controller creates a Pod, the scheduler binds it and a kubelet starts it, all
+ * within milliseconds. A figure computes a scene for each of these acts at once, and queues them here. Each act is then shown for 1.25 s
+ * before the next one may follow, so the pace changes no result.
+ *
+ * An entry of the queue is a cue. These functions are pure, and `use-playback.ts` adds the timer. All times here are real ones.
  */
 import type { Millis } from '#engine/std/time.ts'
 

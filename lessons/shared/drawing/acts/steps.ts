@@ -24,8 +24,8 @@ export interface StepInRun extends ActStep {
 }
 
 /**
- * `isShown` chooses the acts that matter to a drawing. The first step gets the number after `lastNumber`. Acts that are more than `maxGap`
- * apart are never one step.
+ * A transition is one fact, with the worlds before and after it. `isShown` chooses the acts that matter to a drawing. The first step gets
+ * the number after `lastNumber`. Acts that are more than `maxGap` apart are never one step.
  */
 export function stepsIn(
   transitions: Iterable<Transition>,
@@ -40,10 +40,12 @@ export function stepsIn(
       const index = stepFor(steps, act, maxGap)
       if (index < 0) steps.push({ number: lastNumber + steps.length + 1, acts: [act], before, after })
       else {
+        // The act may join a step before the last. Every step from there on must then show its effect.
         steps[index]!.acts.push(act)
         for (const step of steps.slice(index)) step.after = after
       }
     }
+    // What follows a step at once, and has no step of its own, is drawn with it.
     const last = steps.at(-1)
     if (last && after.now - last.acts.at(-1)!.at <= IMMEDIATE) last.after = after
   }

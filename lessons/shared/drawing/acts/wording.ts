@@ -1,4 +1,7 @@
-/** Puts acts and waits into words. */
+/**
+ * Words the message of an actor, from the texts in `strings.ts`. Two acts `create` on Pods become "had 0, wants 2: creates web A and web B",
+ * and a wait `restart-back-off` becomes "backs off, restarts web A in 6 s".
+ */
 import type { Act, Action, Subject, Wait, WaitReason } from '#engine/cluster/acts/act.ts'
 import { unique } from '#engine/std/lists.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -46,7 +49,8 @@ export function actText(wording: Wording, acts: readonly Act[]): string {
   if (nodes.length > 1) return strings.bindSeveral(what)
   const action = commonAction(acts)
   const text = strings.acts[action.type] as (what: string, action: Action, isPlural: boolean) => string
-  return text(what, action, what !== subjectsText(wording, subjects.slice(0, 1))).replace(SPACE_BETWEEN_HAN, '')
+  const isPlural = unique(subjects.map(wording.nameOf)).length > 1
+  return text(what, action, isPlural).replace(SPACE_BETWEEN_HAN, '')
 }
 
 /** The difference that an actor sees just before these acts. */
