@@ -1,6 +1,7 @@
-/** A recorded run for tests. */
-import type { PropertyState, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
-import type { Track } from '#engine/check/model/runs/run-frames.ts'
+/** Recorded runs for tests. */
+import type { Marker, PropertyState, RecordedRun, Sentence } from '#engine/check/model/runs/recorded-run.ts'
+import type { NodeState, PodState, RunFrames, Track } from '#engine/check/model/runs/run-frames.ts'
+import type { FaultKind } from '#engine/search/faults/catalogue.ts'
 
 /** It takes ten minutes, and is broken for 200 ms. `text` stands wherever a user's text can. */
 export function brokenRun(text = 'web'): RecordedRun {
@@ -39,3 +40,40 @@ export function brokenRun(text = 'web'): RecordedRun {
     cure: { sentence, diff: [`+${text}`], isTried: true },
   }
 }
+
+export const words = (text: string): Sentence => ({ en: text, 'zh-cn': text })
+
+/** The states are given by frame, as in `{ 0: ready, 3: undefined }` for a Pod that is deleted in frame 3. */
+export const track = <State>(label: string, states: Readonly<Record<number, State | undefined>>): Track<State> => ({
+  label,
+  changes: Object.entries(states).map(([frame, state]) => ({ frame: Number(frame), ...(state && { state }) })),
+})
+
+export const UP: NodeState = { isReady: true, isDown: false, isCordoned: false }
+export const READY: PodState = { type: 'ready', statusText: 'Running', restarts: 0, node: 'node-1' }
+
+export const faultAt = (at: number, type: FaultKind, target: string, more: Partial<Marker> = {}): Marker => ({
+  type: 'fault',
+  at,
+  label: words(type),
+  fault: { type, target },
+  ...more,
+})
+
+/** By default, it has one healthy node, no Pod, and a frame every five seconds for half a minute. */
+export const runWith = (frames: Partial<RunFrames> = {}, more: Partial<RecordedRun> = {}): RecordedRun => ({
+  frames: {
+    times: [0, 5000, 10_000, 15_000, 20_000, 25_000, 30_000],
+    nodes: [track('node-1', { 0: UP })],
+    pods: [],
+    parts: [],
+    links: [],
+    sources: [],
+    omitted: { frames: 0, pods: 0, nodes: 0, sources: 0 },
+    ...frames,
+  },
+  properties: [],
+  markers: [],
+  moments: [],
+  ...more,
+})
