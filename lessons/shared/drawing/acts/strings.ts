@@ -178,7 +178,7 @@ const ZH_CN: typeof EN = {
       cause
         ? `${REASONS['zh-cn'].scale(cause)}：把 ${what} ${to > from ? '增' : '减'}到 ${to}`
         : `把 ${what} 从 ${from} 调到 ${to}`,
-    adopt: (what) => `${what} 符合选择算符：接管它`,
+    adopt: (what, _action, isPlural) => `${what} 符合选择算符：接管${isPlural ? '它们' : '它'}`,
     release: (what, { isUnselected }) => `${isUnselected ? '标签不匹配：' : ''}不再把 ${what} 算作自己的`,
     bind: (what, { node }) => `为 ${what} 选择 ${node}`,
     'find-no-node': (what, { obstacle }) =>
