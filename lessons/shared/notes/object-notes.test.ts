@@ -84,3 +84,14 @@ test.each([
 ])('on a laptop (%#), %j gets the notes %j', (commands, texts) => {
   expectNotes(worldAfter(laptop, commands), texts)
 })
+
+test.each([0, 1])('a CustomResourceDefinition with %i objects gets as many notes about an operator', (count) => {
+  const group = 'example.com'
+  const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }]
+  const definition = apply('apiextensions.k8s.io/v1', 'CustomResourceDefinition', {
+    metadata: { name: `widgets.${group}` },
+    spec: { group, scope: 'Namespaced', names: { plural: 'widgets', kind: 'Widget' }, versions },
+  })
+  const objects = Array(count).fill(apply(`${group}/v1`, 'Widget', {}))
+  expectNotes(worldAfter(plain, [definition, ...objects]), Array(count).fill(`an operator for widgets.${group}`))
+})

@@ -1,8 +1,10 @@
-/** The keys of the slider, and where the cursor stands. */
-import { h } from 'preact'
+/** The keys and buttons of the player, and where they move the cursor. */
+import { h, options } from 'preact'
 import { renderToString } from 'preact-render-to-string'
 import { expect, test } from 'vitest'
 import { brokenRun, runWith } from './fixtures.ts'
+import { Player } from './player.ts'
+import { RunPicture } from './run-picture.ts'
 import { sliderAttributes } from './slider.ts'
 import { useCursor } from './use-cursor.ts'
 
@@ -61,4 +63,88 @@ test('a move is reported only if it changes the frame', () => {
   cursor.toFrame(9)
   cursor.toTime(300_500)
   expect(frames).toEqual([0, 3, 2])
+})
+
+/** The cursor after a move, which is made during the first rendering. */
+function cursorAfter(move) {
+  const cursors = []
+  const run = brokenRun()
+  function Probe() {
+    cursors.push(useCursor({ run }))
+    if (cursors.length === 1) move(cursors[0])
+  }
+  renderToString(h(Probe, {}))
+  return cursors.at(-1)
+}
+
+test.each([
+  [
+    'a time between two frames',
+    (cursor) => cursor.toTime(300_100),
+    { frame: 1, instant: 300_100, now: 300_100, previous: 1 },
+  ],
+  ['the time of a frame', (cursor) => cursor.toTime(300_000), { frame: 1, instant: 300_000, previous: 0 }],
+  ['the second moment of a frame', (cursor) => cursor.toMoment(2), { frame: 1, moment: 2, previous: 1 }],
+  ['a frame without a moment', (cursor) => cursor.toFrame(2), { frame: 2, moment: 2, previous: 2, now: 300_200 }],
+])('after a move to %s, Back goes to the moment before the cursor', (_title, move, expected) => {
+  expect(cursorAfter(move)).toMatchObject(expected)
+})
+
+/** Renders on the server, and returns the properties of each element or component of this type. */
+function propsOf(type, root) {
+  const found = []
+  const { vnode: earlier } = options
+  options.vnode = (vnode) => {
+    if (vnode.type === type) found.push(vnode.props)
+    earlier?.(vnode)
+  }
+  try {
+    renderToString(root())
+  } finally {
+    options.vnode = earlier
+  }
+  return found
+}
+
+test.each([
+  [{ key: 'ArrowLeft' }, ['prevented', 0]],
+  [{ key: 'Enter' }, []],
+  [{ key: 'ArrowLeft', target: { closest: () => 'the picture' } }, []],
+  ...['defaultPrevented', 'altKey', 'ctrlKey', 'metaKey', 'shiftKey'].map((flag) => [
+    { key: 'ArrowLeft', [flag]: true },
+    [],
+  ]),
+])('in the player, %j leads to %j', (keys, expected) => {
+  const calls = []
+  const elements = propsOf('div', () =>
+    h(Player, { run: brokenRun(), language: 'en', onFrame: (frame) => calls.push(frame) }),
+  )
+  const card = elements.find(({ onKeyDown }) => onKeyDown)
+  card.onKeyDown({ target: { closest: () => null }, preventDefault: () => calls.push('prevented'), ...keys })
+  expect(calls).toEqual(expected)
+})
+
+test.each([
+  [0, [undefined, 1000]],
+  [1000, [undefined, 2000]],
+  [2000, [1000, undefined]],
+])('at %i ms, the buttons of the clock go to the acts at %j', (now, times) => {
+  const acts = [1000, 2000].map((at) => ({
+    at,
+    role: 'controller',
+    actor: 'job-controller',
+    does: { type: 'create' },
+    kind: 'Pod',
+    label: 'a',
+  }))
+  const run = runWith({}, { activity: { acts, waits: [], omitted: 0 } })
+  const buttons = propsOf('button', () => h(RunPicture, { run, frame: 0, now, language: 'en', onTime: (time) => time }))
+  expect(buttons.map(({ onClick }) => onClick?.())).toEqual(times)
+  expect(buttons.map((button) => button['aria-disabled'])).toEqual(times.map((time) => time === undefined))
+})
+
+test('a picture that is passed in replaces the cluster', () => {
+  const markup = renderToString(h(Player, { run: brokenRun(), language: 'en', picture: (frame) => `frame ${frame}` }))
+  expect(markup).toContain('frame 1')
+  expect(markup).not.toContain('player-cluster')
 })

@@ -82,3 +82,8 @@ test('actors stand beside a single Service, or else in a row of their own, and a
   expect(rowsOf(runOf([BIND], { parts }))).toEqual([['Service', 'Scheduler'], ['node-1']])
   expect(rowsOf(runOf([BIND]))).toEqual([['Scheduler'], ['node-1']])
 })
+
+test('an act at time 0 has not happened yet when the run starts', () => {
+  const run = runOf([{ ...BIND, at: 0 }])
+  expect([0, 1].map((now) => pictureAt(run, now).rows[0][0].actor.state)).toEqual(['idle', 'acting'])
+})

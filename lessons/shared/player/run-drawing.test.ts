@@ -24,7 +24,7 @@ test('a part is hidden until it appears, and keeps room for its later text', () 
     parts: [track('a', { 1: part('a', 'top'), 2: part('a', 'top', { text: words('fails'), status: 'bad' }) })],
   })
   expect([0, 1, 2].map((frame) => drawingOf(run, frame, 'en').rows[0][0])).toMatchObject([
-    { emphasis: 'hidden', tone: 'idle' },
+    { name: 'a', emphasis: 'hidden', tone: 'idle' },
     { emphasis: undefined, status: '', caption: undefined },
     { status: 'fails', tone: 'bad' },
   ])
