@@ -43,7 +43,7 @@ export interface Cause {
 
 /** The root of a diagnosis, as every command names it. It holds no value of the input, so it outlasts masking. */
 export interface NamedCause {
-  /** Such as `rbac-rule-lacks`. */
+  /** Such as `rbac-rule-lacks`. It is `unknown` for a broken run without a known cause. */
   readonly type: string
   /** The title of the object to change, which need not be that of the finding. */
   readonly object?: string
