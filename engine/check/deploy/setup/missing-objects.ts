@@ -163,10 +163,16 @@ const isExpectedClaim = (setup: ClusterSetup, reference: Reference, options: Mis
   !options.isIncomplete &&
   (options.peers !== undefined || definesOtherClaims(setup, reference, options))
 
-/** Public images need none, so an application may work without it. */
+/** Public images need none. So a pull Secret that a change deletes, or that self-contained files lack, gets only a warning. */
 const isPullSecret = ({ path }: Reference): boolean => path.includes('imagePullSecrets')
 
-/** The evidence that the object is missing from the cluster too, and the assumption to list unless that is an error. */
+/**
+ * The evidence that the object is missing from the cluster too, and the assumption to list unless that is an error.
+ *
+ * Secrets are often created by hand, but ConfigMaps rarely are, so weaker evidence is enough for those: the chart names the object after
+ * its release and does not render it, or Flux or Argo CD deploys other objects of that kind to the namespace. That does not apply in
+ * kube-system, or to a ConfigMap that another application or a known platform provides.
+ */
 function evidenceAbout(
   setup: ClusterSetup,
   reference: Reference,

@@ -49,7 +49,10 @@ const mayBeCopied = ({ object }: Manifest): boolean =>
     jsonKeysAt(object, 'metadata', field).some((key) => /reflect|replicat|sync$|mirror|clone/.test(key)),
   )
 
-/** An object of the application with the right name in another namespace, where nothing uses it or whose name is mistyped. */
+/**
+ * An object of the application with the right name in another namespace, where nothing uses it or whose name is mistyped. It counts only
+ * if both namespaces are written in the files.
+ */
 function misplacedTarget(
   { from, target }: Link,
   own: ClusterQueries,

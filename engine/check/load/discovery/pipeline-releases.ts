@@ -152,6 +152,9 @@ function testedDoubts(
   return failsWithOtherValues(files, chart, filled, unknowns, loaded) ? untestable : doubts
 }
 
+/**
+ * Warns if `helm` names a values file that does not exist. A file that git ignores, or that an earlier step may write, is not among them.
+ */
 const missingValuesFindings = ({ name, place, missingValues = [] }: SourceCommand): readonly Finding[] =>
   missingValues.map((path) =>
     createFinding(pathNotFoundRule, { place }, { type: 'no-values-file', command: name, path }),

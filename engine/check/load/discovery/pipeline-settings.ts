@@ -108,7 +108,11 @@ function variableKeyDoubts({ manifests, commands }: AppliedPart): readonly Doubt
   return fields.length > 0 ? [{ about: 'content', reason, place: commands[0]!.place, reach: { fields } }] : []
 }
 
-/** Upstream: `RequireNamespace` in cli-runtime's resource builder. */
+/**
+ * It is an error if `kubectl apply -n` applies an object that names another namespace.
+ *
+ * Upstream: `RequireNamespace` in cli-runtime's resource builder.
+ */
 function namespaceConflicts(type: SourceCommand['type'], { manifests, commands }: AppliedPart): readonly Finding[] {
   const understood = commands.filter(({ doubts }) => !doubts)
   // If none is understood, the application has their doubts.

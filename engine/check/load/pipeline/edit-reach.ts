@@ -1,4 +1,9 @@
-/** Works out which fields the script of `sed`, `perl` or `yq` can change. A script of any other form than these can change anything. */
+/**
+ * Works out which fields the script of `sed`, `perl` or `yq` can change, so that only the errors that depend on those are in doubt.
+ *
+ * `sed 's/TAG/1.2/'` affects the fields with the text `TAG`, and a `yq` expression that assigns an image affects only images. A script of
+ * any other form than those below can change anything.
+ */
 import { ONLY_IMAGES, type Reach } from '../../model/findings/doubt.ts'
 import { replaceUnknowns } from './unknowns.ts'
 

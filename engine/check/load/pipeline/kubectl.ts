@@ -75,7 +75,12 @@ const CHANGES_OBJECTS = /^(?:set|patch|scale|edit|label|annotate)$/
 const KNOWN_SUBCOMMAND =
   /^(?:apply|create|replace|diff|kustomize|expose|new-project|process|config|get|describe|delete|wait|rollout|logs|exec|run|port-forward|version|cluster-info|auth|top|login)$/
 
-/** The operands are `TYPE/NAME` or `TYPE NAME`, and then settings such as `web=shop:2`. Without a name, a flag selects the objects. */
+/**
+ * What a later command such as `kubectl set image` can change: only the object that it names, and only once that has been applied. So it
+ * cannot repair an error for which the API server rejects the object.
+ *
+ * The operands are `TYPE/NAME` or `TYPE NAME`, and then settings such as `web=shop:2`. Without a name, a flag selects the objects.
+ */
 function changeReach(verb: string, operands: readonly string[]): Reach {
   const targets = operands.slice(verb === 'set' ? 1 : 0).filter((operand) => !/=|-$/.test(operand))
   const [resource = '', ...names] = targets.flatMap((target) => target.split('/'))

@@ -1,25 +1,14 @@
 /**
- * Reads what the scripts, Makefiles, CI workflows and Skaffold and Tilt files of a repository deploy. Nothing is run. Where a value is not
- * known, the result errs towards "may be deployed". This is the entry point of this folder.
- * An unknown variable matches any name. A flag that `understood.ts` does not list is a doubt, and so is an earlier step of the job (`jobs.ts`)
- * that may change the deployed files (`unknown-steps.ts`).
+ * Reads what the scripts, Makefiles, CI workflows and Skaffold and Tilt files of a repository deploy. This is the entry point of this
+ * folder.
  *
- * A step that is not understood turns an error into a warning only if it could repair that mistake:
- * - An earlier script that cannot be read, or an unknown flag or values file of the command, affects all that the
- *   command deploys. The earlier steps of a calling script or Make target count too.
- * - An unknown program that names a file affects that file, and the errors that may depend on its objects.
- * - A step that evidently rewrites files, such as `kpt fn render` or `tar x`, affects its working directory.
- * - `sed` affects the fields with the replaced text. `kustomize edit set image`, and `yq` or Skaffold replacing an
- *   image, affect the errors that depend on an image.
- * - A later `kubectl set`, `patch`, `scale`, `label` or `annotate` affects its object, unless the API server rejects
- *   that object.
- * - An unknown namespace or release name affects the errors that may not occur with another one.
- * - An unknown condition affects all errors if the command passes values or variables, and otherwise those that depend
- *   on its namespace.
- * - A tolerated failure, as with `|| true`, affects the errors that can fail the command, but not a broken reference.
+ * From the line `helm upgrade web charts/web -f values-prod.yaml --set image.tag=$TAG`, it learns that the chart is deployed, with which
+ * values, and that one value is not known. Nothing is run. Where a value is not known, the result errs towards "may be deployed", so an
+ * unknown variable matches any name.
  *
- * The commands themselves are checked too. It is an error if `kubectl apply -n` applies an object that names another
- * namespace. It is a warning if `helm` names a values file that does not exist, unless git ignores that file.
+ * Whatever is not understood becomes a doubt of the command: a flag that `understood.ts` does not list, or an earlier step of the job
+ * (`jobs.ts`) that may change the deployed files (`unknown-steps.ts`). A doubt turns an error into a warning only if the unknown could
+ * repair that mistake, so each reader gives its doubts as narrow a `Reach` as it can.
  */
 import { isLimitError, type Limit, newBudget } from '../../../std/budget.ts'
 import { lazy } from '../../../std/cache.ts'

@@ -159,7 +159,13 @@ function missingValuesFile(
 
 const isUnknownName = (name: string | undefined): boolean => name !== undefined && knownName(name) === undefined
 
-/** What the surroundings of a command can change. */
+/**
+ * Which errors a doubt about the surroundings of a command affects. Undefined stands for all that the command deploys.
+ *
+ * - An unknown condition affects all errors if the command passes values or variables, and otherwise those that depend on its namespace.
+ * - A tolerated failure, as with `|| true`, affects the errors that can fail the command, but not a broken reference.
+ * - If Skaffold replaces the images, that affects the errors that depend on an image.
+ */
 function reachOf(reason: string, { type, values = [], set = [], variables = {} }: NamedSource): Reach | undefined {
   switch (reason) {
     case ON_UNKNOWN_BRANCH:

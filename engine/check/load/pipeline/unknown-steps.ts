@@ -1,6 +1,12 @@
 /**
- * Decides what a program or a CI action that kubefold does not know may have done to the repository. It may change the files and folders that it
- * names. If it runs a script that was not read, it may change any file. `programs.ts` follows what passes through its pipe.
+ * Decides what a program or a CI action that kubefold does not know may have done to the repository, and so which errors of a later
+ * deploy command are in doubt.
+ *
+ * - A program that names a file or a folder may change that. This affects the errors there, and those that may depend on its objects.
+ * - A step that evidently rewrites files, such as `kpt fn render` or `tar x`, may change its working directory.
+ * - A script that was not read may change any file, which affects all that the command deploys.
+ *
+ * `programs.ts` follows what passes through the pipe of such a program.
  */
 import { isWithin } from '../../../std/paths.ts'
 import { baseName } from '../../model/files/paths.ts'
