@@ -1,6 +1,12 @@
 /**
- * The top level of `kubefold check --audit`, which judges the Checks of the input on an observed world. The caller reads the cluster, and
- * judges again until nothing more can be read.
+ * The top level of `kubefold check --audit`, which judges the expectations of Checks on the objects of a real cluster or a dump, and
+ * simulates nothing.
+ *
+ * The engine cannot read a cluster, so the work is split into steps that `cli/` calls:
+ * 1. It reads the objects that `first` lists, and builds an observed world from them.
+ * 2. It calls `judge`. An expectation may turn out to need objects that have not been read. It then reads those too, and judges again,
+ *    until nothing more can be read.
+ * 3. It passes the last judgements to `report`.
  */
 import type { World } from '../cluster/world.ts'
 import type { Lookup } from '../etcd/coverage.ts'

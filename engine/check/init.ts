@@ -1,4 +1,13 @@
-/** `kubefold init`: drafts a self-contained Config from what a check assumes, and tries it. */
+/**
+ * `kubefold init`, which writes a first `kubefold.yaml`. That Config records what is true of the manifests today, such as the Secrets
+ * that they expect in the cluster and the ports of their images, so that a later mistake fails the check.
+ *
+ * The Config must not itself be the reason why the first check fails. So each draft is tried, by running `kubefold check` with it:
+ * 1. `firstDraft` collects the strictest settings that the manifests suggest.
+ * 2. `withNeededRelaxations` takes back those that cause errors.
+ * 3. If errors remain and the input is one chart, the same is tried in the namespace that the chart's objects name.
+ * 4. `withConfirmation` adds `confirm`, as far as that causes no further error.
+ */
 
 import { dnsLabel } from '../api/validate/formats.ts'
 import { unique, uniqueSorted } from '../std/lists.ts'
@@ -85,11 +94,11 @@ function firstDraft(files: FileTree, options: RunOptions): FirstDraft {
       ...applicationOptionsOf(revision, { ...options, isStatic: true }, NO_SECRETS),
       environment: { ...environment, config: { ...environment.config, isSelfContained } },
     })
-  const assuming = resultsIf(false)
-  const indexes = applications.map((application, index) => validManifests(application, assuming[index]!))
+  const withoutConfig = resultsIf(false)
+  const indexes = applications.map((application, index) => validManifests(application, withoutConfig[index]!))
   const loadedImages = loadedImagesOf(applications, indexes, environment)
   const draft = {
-    expected: expectedObjectsIn(assuming, resultsIf(true)),
+    expected: expectedObjectsIn(withoutConfig, resultsIf(true)),
     nodeLabels: uniqueSorted(indexes.flatMap(nodeLabelsOf)),
     loadedImages,
     portRules: portRulesOf(indexes, loadedImages),
@@ -109,22 +118,39 @@ function tryDraft(files: FileTree, options: RunOptions, path: string, draft: Con
   return { draft, text, report, errors: allFindings(report).filter(({ severity }) => severity === 'error') }
 }
 
+/** The errors, and the warnings that would be errors but for a doubt. */
 const possibleErrorsOf = ({ report }: TriedConfig): readonly Finding[] =>
   allFindings(report).filter((finding) => impactOf(finding) === 'error')
 
-function bestVariantOf(files: FileTree, options: RunOptions, path: string, draft: ConfigDraft): TriedConfig {
+/** A way to make a draft less strict. It is kept only if it reduces the findings that `errorsOf` lists. */
+interface Relaxation {
+  readonly change: Partial<ConfigDraft>
+  readonly errorsOf: (tried: TriedConfig) => readonly Finding[]
+}
+
+/** The ports, the labels and the severities are kubefold's own choices, so they must not be why the first check fails. */
+function relaxationsOf(first: TriedConfig): readonly Relaxation[] {
+  const errorsOf = ({ errors }: TriedConfig): readonly Finding[] => errors
+  const hasRule = (findings: readonly Finding[], rule: string): boolean => findings.some((one) => one.rule === rule)
+  const strictRules = first.draft.strictRules.filter((rule) => !hasRule(first.errors, rule))
+  const exemptRules = MALFUNCTION_RULES.filter((rule) => hasRule(possibleErrorsOf(first), rule))
+  return [
+    { change: { strictRules }, errorsOf },
+    // An error that awaits an answer counts too, because `confirm` will give that answer.
+    { change: { exemptRules }, errorsOf: possibleErrorsOf },
+    { change: { portRules: [] }, errorsOf },
+    { change: { nodeLabels: undefined }, errorsOf },
+  ]
+}
+
+/** Tries the draft, and then each relaxation in turn, on top of those that have helped so far. */
+function withNeededRelaxations(files: FileTree, options: RunOptions, path: string, draft: ConfigDraft): TriedConfig {
   let best = tryDraft(files, options, path, draft)
-  // The ports, the labels and the severities are kubefold's own choices, so they must not be why the first check fails.
-  const strictRules = draft.strictRules.filter((rule) => !best.errors.some((error) => error.rule === rule))
-  // An error that awaits an answer counts too, because `confirm` will give that answer.
-  const exemptRules = MALFUNCTION_RULES.filter((rule) => possibleErrorsOf(best).some((error) => error.rule === rule))
-  for (const relaxation of [{ strictRules }, { exemptRules }, { portRules: [] }, { nodeLabels: undefined }]) {
-    const count = (one: TriedConfig): number =>
-      ('exemptRules' in relaxation ? possibleErrorsOf(one) : one.errors).length
-    const relaxed = { ...best.draft, ...relaxation }
-    if (count(best) === 0 || configTemplate(relaxed) === best.text) continue
+  for (const { change, errorsOf } of relaxationsOf(best)) {
+    const relaxed = { ...best.draft, ...change }
+    if (errorsOf(best).length === 0 || configTemplate(relaxed) === best.text) continue
     const tried = tryDraft(files, options, path, relaxed)
-    if (count(tried) < count(best)) best = tried
+    if (errorsOf(tried).length < errorsOf(best).length) best = tried
   }
   return best
 }
@@ -137,7 +163,10 @@ function exemptedFindingsOf({ draft, report }: TriedConfig, first: ConfigDraft):
 
 const asInConfig = (configPath: string, path: string): string => relative(parentOf(configPath), path) || '.'
 
-/** Confirms the whole folder, or else the applications that have no error then. Otherwise a later mistake might only raise a question. */
+/**
+ * Adds `confirm`, which says that a path is deployed as kubefold reads it. Without that, a later mistake might only raise a question. The
+ * whole folder is confirmed if that adds no error, and otherwise only the applications that stay free of errors.
+ */
 function withConfirmation(files: FileTree, options: RunOptions, path: string, tried: TriedConfig): TriedConfig {
   const confirming = (confirmed: readonly string[]): TriedConfig =>
     tryDraft(files, options, path, { ...tried.draft, confirmed })
@@ -181,11 +210,11 @@ function chartInOwnNamespace([application, ...others]: readonly Application[]): 
  */
 export function initialConfig(files: FileTree, options: RunOptions, path: string): InitialConfig {
   const { draft, applications, indexes } = firstDraft(files, options)
-  let best = bestVariantOf(files, options, path, draft)
+  let best = withNeededRelaxations(files, options, path, draft)
   const source = possibleErrorsOf(best).length > 0 && chartInOwnNamespace(applications)
   if (source) {
     const config = { ...options.config, sources: [{ ...source, values: [], set: [] }] }
-    const moved = bestVariantOf(files, options, path, {
+    const moved = withNeededRelaxations(files, options, path, {
       ...firstDraft(files, { ...options, config }).draft,
       source: { ...source, chart: asInConfig(path, source.chart) },
     })

@@ -1,4 +1,9 @@
-/** Proposes `cluster.nodes` for applications with a Pod that is too large for an ordinary cluster. */
+/**
+ * Proposes `cluster.nodes` for applications with a Pod that is too large for an ordinary cluster.
+ *
+ * Without a Config, kubefold makes its nodes as large as the Pods need. With the self-contained Config of `kubefold init`, nodes have an
+ * ordinary size, so a Pod that requests 500Gi of memory stays Pending. If the two sets of nodes differ, `init` offers the larger ones.
+ */
 
 import { byteQuantity } from '../../api/quantity-units.ts'
 import { flowYaml } from '../../std/flow-yaml.ts'
@@ -22,6 +27,7 @@ const poolYaml = ({ count, milliCpu, memoryBytes, ephemeralBytes, zones, labels,
 export function largerNodesFor(applications: readonly ManifestIndex[]): readonly string[] {
   const poolsIf = (isSelfContained: boolean): readonly string[] =>
     unique(applications.flatMap((index) => inferNodePools(index, { isSelfContained })).map(poolYaml))
-  const unlimited = poolsIf(false)
-  return isSameList(unlimited, poolsIf(true)) ? [] : unlimited
+  const largeEnough = poolsIf(false)
+  const ordinary = poolsIf(true)
+  return isSameList(largeEnough, ordinary) ? [] : largeEnough
 }

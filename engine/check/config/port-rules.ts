@@ -1,4 +1,11 @@
-/** Derives image rules that fix the ports of stand-ins. Without one, a stand-in follows a Service or a probe to any wrong port. */
+/**
+ * Works out the image rules with which `kubefold init` records the ports that each image listens on.
+ *
+ * A stand-in listens on whichever ports its container, its probes and its Services name. So if someone later changes a `targetPort` from
+ * 8080 to 8081 by mistake, the stand-in follows, and the check passes. The rule `{match: "acme/web", listens: [8080]}` prevents that.
+ *
+ * A wrong rule would do harm, so an image gets one only if today's manifests agree about its ports.
+ */
 
 import { containersOf } from '../../api/pod-template.ts'
 import { isTcp } from '../../api/port-protocol.ts'
@@ -22,7 +29,10 @@ export interface PortRule {
   readonly listens: readonly number[]
 }
 
-/** One container. `listens` is empty if its ports are not known. */
+/**
+ * One container that runs an image. `listens` is empty if its ports are not known. `isConfigured` means that a variable or a flag chooses
+ * its port.
+ */
 type ImageUse = Required<PortRule> & { readonly isConfigured: boolean }
 
 const ascending = (ports: readonly number[]): readonly number[] => unique(ports).toSorted((a, b) => a - b)
@@ -33,6 +43,7 @@ const servicePortsOf = (workload: Workload, index: ManifestIndex): readonly Serv
     .filter((service) => serviceBackends(service, [index]).includes(workload))
     .flatMap(({ object }) => object.spec?.ports ?? [])
 
+/** The numbers of the container ports that these Service ports forward to. A `targetPort` that is a name is left out. */
 const targetsOf = (ports: readonly ServicePort[]): readonly number[] =>
   ports.flatMap(({ port, targetPort }) => (typeof targetPort === 'string' ? [] : targetPort || port))
 
@@ -48,43 +59,69 @@ function datagramPortsOf(servicePorts: readonly ServicePort[], containers: reado
 /** `8080`, `--port=8080`, `:8080`, `0.0.0.0:8080` or `http://+:8080`. */
 const OWN_PORT = /^(?:--?[\w.-]+=)?(?:(?:https?:\/\/)?(?:0\.0\.0\.0|\[::]|[+*])?:)?(\d+)$/
 
-function imageUsesIn(workload: Workload, index: ManifestIndex, loadedImages: readonly string[]): readonly ImageUse[] {
+/** What the Services of a workload say about the ports of its Pods. */
+interface PodPorts {
+  /** The TCP ports that a Service forwards to, and that no container or probe names. They are taken to be the first container's. */
+  readonly onlyInServices: readonly number[]
+  /** It is not clear which container listens on those, or whether they or the ports of the containers are the mistake. */
+  readonly isAmbiguous: boolean
+  /** The ports that a Service forwards TCP to, or that a container declares. */
+  readonly forwardedOrDeclared: readonly number[]
+  readonly datagramPorts: readonly number[]
+}
+
+function podPortsOf(workload: Workload, index: ManifestIndex): PodPorts {
   const containers = containersOf(workload).map(({ container }) => container)
-  const named = containers.flatMap(portsNamedBy)
+  const inContainers = containers.flatMap(portsNamedBy)
   const servicePorts = servicePortsOf(workload, index)
-  const targets = targetsOf(servicePorts.filter(isTcp))
-  const datagramPorts = datagramPortsOf(servicePorts, containers)
-  const unnamed = targets.filter((port) => !named.includes(port))
-  // If a Service and its Pods name different ports, either may be the mistake.
-  const isAmbiguous = unnamed.length > 0 && (named.length > 0 || workload.spec.containers.length > 1)
-  const served = [
-    ...targets,
-    ...containers.flatMap(({ ports }) => ports ?? []).map(({ containerPort }) => containerPort),
-  ]
+  const forwarded = targetsOf(servicePorts.filter(isTcp))
+  const declared = containers.flatMap(({ ports }) => ports ?? []).map(({ containerPort }) => containerPort)
+  const onlyInServices = forwarded.filter((port) => !inContainers.includes(port))
+  return {
+    onlyInServices,
+    isAmbiguous: onlyInServices.length > 0 && (inContainers.length > 0 || workload.spec.containers.length > 1),
+    forwardedOrDeclared: [...forwarded, ...declared],
+    datagramPorts: datagramPortsOf(servicePorts, containers),
+  }
+}
+
+/**
+ * Whether a variable or a flag chooses the port, as `PORT=8080` does. The port is then no fact about the image. The setting may even name
+ * another port than the manifests, and a rule would then silence the lint `configured-port-mismatch`.
+ */
+function isChosenBySetting(
+  ports: readonly number[],
+  { variables, commandLine }: ReturnType<typeof containerConfigOf>,
+  index: ManifestIndex,
+): boolean {
+  if (ports.length === 0) return false
+  const isInSettings = [...variables, ...commandLine].some(({ text }) =>
+    ports.includes(Number(OWN_PORT.exec(text)?.[1])),
+  )
+  return isInSettings || ownPortSetting(commandLine, variables, index) !== undefined
+}
+
+function imageUsesIn(workload: Workload, index: ManifestIndex, loadedImages: readonly string[]): readonly ImageUse[] {
+  const { onlyInServices, isAmbiguous, forwardedOrDeclared, datagramPorts } = podPortsOf(workload, index)
   return containersOf(workload).map((placed) => {
     const { container } = placed
     const { image = '', name } = container
     const match = withoutTagAndDigest(image)
-    // A rule would replace the model of an image, or hide that the image cannot be pulled.
+    const withoutRule: ImageUse = { match, container: name, listens: [], isConfigured: false }
     const isStandIn =
       loadedImages.includes(match) ||
       classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container).type === 'stand-in'
+    // A rule would replace the model of an image, or hide that the image cannot be pulled.
+    if (!isStandIn) return withoutRule
     const ports = [
       ...portsNamedBy(container).filter((port) => !datagramPorts.includes(port)),
-      ...(container === workload.spec.containers[0] ? unnamed : []),
+      ...(container === workload.spec.containers[0] ? onlyInServices : []),
     ]
-    // A rule with such a port would silence `unserved-probe-port`.
-    const hasStrayProbe = served.length > 0 && ports.some((port) => !served.includes(port))
-    const { variables, commandLine } = containerConfigOf(workload, placed, [index])
-    const isInSettings = [...variables, ...commandLine].some(({ text }) =>
-      ports.includes(Number(OWN_PORT.exec(text)?.[1])),
-    )
-    // The setting may name another port, and a rule would then silence `configured-port-mismatch`.
-    const hasPortSetting = ports.length > 0 && ownPortSetting(commandLine, variables, index) !== undefined
-    // A port that a setting chooses is no fact about the image.
-    const isConfigured = isStandIn && (isInSettings || hasPortSetting)
-    const listens = isStandIn && !isConfigured && !isAmbiguous && !hasStrayProbe ? ascending(ports) : []
-    return { match, container: name, listens, isConfigured }
+    if (isChosenBySetting(ports, containerConfigOf(workload, placed, [index]), index))
+      return { ...withoutRule, isConfigured: true }
+    // A probe may use a port that nothing else names. A rule with that port would silence the lint `unserved-probe-port`.
+    const hasStrayProbe = forwardedOrDeclared.length > 0 && ports.some((port) => !forwardedOrDeclared.includes(port))
+    return isAmbiguous || hasStrayProbe ? withoutRule : { ...withoutRule, listens: ascending(ports) }
   })
 }
 

@@ -1,4 +1,15 @@
-/** Makes the result of an application a stored query. What it asks of other applications, of schemas and of secrets is recorded. */
+/**
+ * Takes the result of checking an application from the cache on disk, if nothing that the result depends on has changed.
+ *
+ * Suppose that a repository has the applications `web` and `db`, and that a Pod of `web` uses a Secret which `db` defines. The result of
+ * `web` then depends on two things, and the cache (`queries/stored-query.ts`) treats them differently:
+ * - The key is all of its own data: its manifests and the options of the run. If any of that changes, `web` is checked again.
+ * - The inputs are what it may look up elsewhere: the objects of other applications, the schemas of CRDs, and the secret values that are
+ *   masked. These are functions, and the cache records each call with its answer, such as "is there such a Secret? Yes". The result stays
+ *   valid while the same calls get the same answers. So an edit to the Deployment of `db` does not make kubefold check `web` again.
+ *
+ * With `--base`, a result is about two revisions of the application, the old and the new one. Each of them is called a side.
+ */
 import { unique } from '../../std/lists.ts'
 import type { ApplicationOptions } from '../deploy/cluster/installation.ts'
 import type { SchemaSources } from '../load/crds/sources.ts'
@@ -20,14 +31,21 @@ export interface ApplicationSide {
   readonly options: ApplicationOptions
 }
 
-/** A patch or a values file that repeats a value changes no object, but it becomes the place of that field. */
+/**
+ * The path and the content of each patch and values file. These belong in the key, although the manifests are in it too: a patch that
+ * sets `replicas` to the value that it already has changes no object, but findings about `replicas` then point at that patch.
+ */
 function overridingFiles({ type, path, chartValues }: Application, files: FileTree): readonly unknown[] {
   const references = type === 'kustomize' ? referenceFinder(files)(path) : []
   const paths = [...references.flatMap((one) => [one.file, one.path]), ...(chartValues?.files ?? [])]
   return unique(paths).map((file) => [file, isFile(files, file) && files.read(file)])
 }
 
-/** All data of the application and its options, so a new field counts without a change here. The rest are inputs. */
+/**
+ * All the data of the application and of its options, so that a field which is added to either counts without a change here. Functions,
+ * such as the lookups in other applications, are covered by the inputs instead. `evidence` is left out, because a result gets it only
+ * after it has come from the cache (`report/accept/accept.ts`).
+ */
 function keyOf({ application, options }: ApplicationSide): unknown {
   const { inputFiles, ...others } = options
   if (!application) return others
@@ -38,45 +56,61 @@ interface SideInputs extends OtherApplicationsInputs {
   readonly schemas: SchemaSources | undefined
 }
 
-/** The names of inputs must be distinct, so each has the number of its side. */
+/** The application that a result is about: its new revision, or the old one if the change removes it. */
+const newestApplicationOf = (sides: readonly ApplicationSide[]): Application =>
+  sides.findLast(({ application }) => application)!.application!
+
+/** The cache takes one flat map of inputs, so each name starts with the number of its side: `0 neighbours`, `1 neighbours`. */
+const prefixOfSide = (index: number): string => `${index} `
+
+/** Takes the lookups out of the options of each side, so that the cache can wrap them and record their calls. */
 function inputsOfSides(sides: readonly ApplicationSide[]): QueryInputs {
-  const shown = sides.findLast(({ application }) => application)!.application!
-  const entries = sides.flatMap(({ application = shown, options }, index) => {
+  const entries = sides.flatMap(({ application = newestApplicationOf(sides), options }, index) => {
     const inputs: SideInputs = { ...inputsOfContext(options), schemas: options.schemasOf?.(application) }
-    return Object.entries(inputs).map(([name, input]) => [`${index} ${name}`, input])
+    return Object.entries(inputs).map(([name, input]) => [prefixOfSide(index) + name, input])
   })
   return Object.fromEntries(entries)
 }
 
-function optionsWith(inputs: QueryInputs, { options }: ApplicationSide, index: number): ApplicationOptions {
-  const prefix = `${index} `
-  const own = Object.entries(inputs).flatMap(([name, input]) =>
+/** The reverse of `inputsOfSides`: puts the wrapped lookups back into the options of one side. */
+function optionsWithRecordedInputs(
+  recorded: QueryInputs,
+  { options }: ApplicationSide,
+  index: number,
+): ApplicationOptions {
+  const prefix = prefixOfSide(index)
+  const ofSide = Object.entries(recorded).flatMap(([name, input]) =>
     name.startsWith(prefix) ? [[name.slice(prefix.length), input]] : [],
   )
-  const { schemas, ...others } = Object.fromEntries(own) as SideInputs
-  return { ...options, ...contextOfInputs(others), ...(schemas && { schemasOf: () => schemas }) }
+  const { schemas, ...otherApplications } = Object.fromEntries(ofSide) as SideInputs
+  return { ...options, ...contextOfInputs(otherApplications), ...(schemas && { schemasOf: () => schemas }) }
 }
 
-/** Whether an error rests on a guess may depend on any file of the repository. A warning that rests on one was such an error. */
+/**
+ * A loader sometimes has to guess, for example which file `values-$STAGE.yaml` means. kubefold then tests whether each error depends on
+ * that guess, and lowers it to a warning if it does. The test may read any file of the repository, which the cache does not record. So a
+ * result is not reused if it has an error, or a warning that was lowered from one.
+ */
 export const mayRestOnGuess = (finding: Finding): boolean =>
   finding.severity === 'error' || guessesOf(finding).length > 0
 
 export interface ApplicationQuery<Result> {
   /** One side for a first installation, and the base and the new revision for a change. */
   readonly sides: readonly ApplicationSide[]
-  /** What else `compute` uses. */
+  /** Any other data that `compute` uses. It becomes part of the key. */
   readonly otherData?: unknown
+  /** A loader has guessed something about the application. See `mayRestOnGuess`. */
   readonly hasGuesses: boolean
-  /** Gets the options of each side. */
+  /** Checks the application. It must use these options, one for each side, because only their lookups are recorded. */
   readonly compute: (options: readonly ApplicationOptions[]) => Result
   readonly findingsOf: (result: Result) => ApplicationResult['findings']
 }
 
-/** With a cache, the result is masked. */
+/** Returns the stored result, or else computes it. A result that may be written to disk has its secret values masked first. */
 export function storedResult<Result>(query: ApplicationQuery<Result>): Result {
   const { sides, compute } = query
   const { options } = sides.at(-1)!
-  const { name, environment } = sides.findLast(({ application }) => application)!.application!
+  const { name, environment } = newestApplicationOf(sides)
   const { inputFiles, secrets = NO_SECRETS } = options
   const isChange = sides.length > 1
   return askStored(inputFiles?.queries, {
@@ -85,12 +119,17 @@ export function storedResult<Result>(query: ApplicationQuery<Result>): Result {
     key: () => [sides.map(keyOf), query.otherData],
     inputs: { ...inputsOfSides(sides), secrets: { maskInputs: () => secrets.maskInputs?.() } },
     compute(inputs) {
-      const computed = compute(sides.map((side, index) => optionsWith(inputs, side, index)))
-      if (!inputFiles?.queries?.recording) return computed
+      const computed = compute(sides.map((side, index) => optionsWithRecordedInputs(inputs, side, index)))
+      const hasCache = Boolean(inputFiles?.queries?.recording)
+      if (!hasCache) return computed
       const { result, hasHiddenText } = maskResultAndTell(computed, secrets)
+      // Masking gives a `baselineId` to each finding whose message it changes.
       const hasMaskedMessage = query.findingsOf(result).some(({ baselineId }) => baselineId !== undefined)
-      // Every report is masked once more, so a new Secret cannot outdate a result in which nothing is hidden. A plan masks its values earlier.
-      if (hasHiddenText || hasMaskedMessage || isChange) inputs.secrets.maskInputs()
+      // A result in which something is masked is right only for today's secret values. So is that of a change, because its plan masks
+      // values before this point. Any other result stays valid when a Secret is added, because every report is masked once more.
+      const dependsOnSecrets = hasHiddenText || hasMaskedMessage || isChange
+      // The call is made only so that the cache records it, and compares its answer in the next run.
+      if (dependsOnSecrets) inputs.secrets.maskInputs()
       return result
     },
     isReusable: (result) => !query.hasGuesses || !query.findingsOf(result).some(mayRestOnGuess),

@@ -1,7 +1,10 @@
 /**
- * Describes in JSON Schema a mapping that has one of several forms, such as a step that is a `run` or a `wait`. Editors offer the keys
- * under `properties`, and only validate those under `patternProperties`. So each form can offer its own keys without any keyword
- * that a strict validator would refuse.
+ * Helpers that write JSON Schema for a mapping with several forms, such as a step of a Check, which is a `run` or a `wait`.
+ *
+ * The schema serves editors, which use it both to validate a file and to offer keys for completion. Once a step has `run`, an editor
+ * should offer only the keys that go with `run`. Editors offer the keys under `properties`, and only validate those under
+ * `patternProperties`. So the mapping lists its keys as patterns (`offeringOnly`), and each form lists its own keys again under
+ * `properties`, inside an `if` (`oneFormOf`). That needs no keyword which a strict validator would refuse.
  */
 import type { JsonSchema } from './json-schema.ts'
 
@@ -14,7 +17,7 @@ export interface MappingForm {
   readonly rules?: readonly Rule[] | undefined
 }
 
-/** Without the type, it would be true of an item that is still empty. */
+/** The mapping has all these keys. `required` alone is true of anything that is no object, such as a list item that is still empty. */
 export const requires = (...names: readonly string[]): Rule => ({ type: 'object', required: names })
 
 export const requiresAny = (names: readonly string[]): Rule => ({ anyOf: names.map((name) => requires(name)) })
@@ -31,6 +34,7 @@ export const fieldIsOneOf = (name: string, values: readonly unknown[]): Rule => 
 // biome-ignore lint/suspicious/noThenProperty: it is a keyword of JSON Schema
 export const implies = (condition: Rule, ...rules: readonly Rule[]): Rule => ({ if: condition, then: { allOf: rules } })
 
+/** Makes an editor offer these fields of `schema`. */
 export const offers = ({ properties = {} }: JsonSchema, names: readonly string[]): Rule => ({
   properties: Object.fromEntries(Object.entries(properties).filter(([name]) => names.includes(name))),
 })
@@ -48,6 +52,7 @@ export function oneFormOf<Name extends string>(
   names: readonly Name[],
   formOf: (name: Name) => MappingForm,
 ): Rule {
+  // Each form forbids only the later ones, so that a mapping with two forms gets one error, and not two.
   const forms = names.map((name, index) => {
     const { fields, rules = [] } = formOf(name)
     return implies(requires(name), offers(schema, [name, ...fields]), forbids(names.slice(index + 1)), ...rules)

@@ -1,6 +1,12 @@
 /**
- * Finds the workloads that become ready only through a post-install or PostSync hook, by running a copy of the cluster without those
- * hooks. A tool that waits for such a workload never creates the hook.
+ * Finds a deadlock between a workload and a hook that runs after the installation (a late hook).
+ *
+ * Suppose that a Deployment is ready only once its database has been migrated, and that the migration is a Job with `helm.sh/hook:
+ * post-install`. A tool that waits for the Deployment, as `helm install --wait` does, never creates the Job. Argo CD's PostSync hooks
+ * have the same problem.
+ *
+ * The simulated installation may have gone on to run the hooks, so that everything became ready. To see whether the hooks were needed for
+ * that, this goes back to the world just before them, and lets time pass without them. A workload that then stays unready is reported.
  */
 
 import { allContainers, containersOf } from '../../../api/pod-template.ts'
@@ -40,20 +46,23 @@ export function hookDeadlockFindings(
   const steps = setup.delivery.steps('install', [], setup.input.manifests)
   const late = steps.filter(isLateHook)
   const hooks = late.flatMap(({ manifests }) => manifests.map(titleOf))
-  const users = dependentsOf(readinessDependencies(setup, images), new Set(hooks))
-  // A stand-in waits for nothing but the objects that its Pod refers to.
-  const mayWait = (workload: Workload): boolean =>
-    users.has(titleOf(workload.manifest)) ||
+  const usersOfHooks = dependentsOf(readinessDependencies(setup, images), new Set(hooks))
+  // A stand-in waits only for the objects that its Pod refers to, but a modelled program may wait for anything that a hook does.
+  const mayNeedHook = (workload: Workload): boolean =>
+    usersOfHooks.has(titleOf(workload.manifest)) ||
     allContainers(workload).some((one) => classifyImage(one.image ?? '', images, one).type !== 'stand-in')
-  const suspects = workloadsAwaitedIn(steps.slice(0, steps.findIndex(isLateHook)), tool)
-    .filter(mayWait)
+  const stepsBeforeHooks = steps.slice(0, steps.findIndex(isLateHook))
+  // The workloads that the tool waits for before it creates the hooks, and that did become ready with the hooks.
+  const suspects = workloadsAwaitedIn(stepsBeforeHooks, tool)
+    .filter(mayNeedHook)
     .flatMap((workload) => {
       const entry = applied.find(({ manifest }) => titleOf(manifest) === titleOf(workload.manifest))
       return entry && simulated.readinessByObject.get(entry) === 'ready' ? { workload, ...storeAddressOf(entry) } : []
     })
   if (suspects.length === 0) return []
   const pacer = createPacer({ skipsLoops: optimizationsEnabled() })
-  const { world } = waitUntilReady(start, suspects, simulated.world.now - start.now + EXTRA_TIME, undefined, pacer)
+  const timeout = simulated.world.now - start.now + EXTRA_TIME
+  const { world } = waitUntilReady(start, suspects, timeout, undefined, pacer)
   if (pacer.stoppedPods.size > 0) return []
   return suspects.flatMap(({ workload, resource, key }) => {
     const readiness = readinessIn(world, resource, key)

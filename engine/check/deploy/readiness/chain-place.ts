@@ -1,4 +1,10 @@
-/** Finds the objects and the field of a diagnosis in the manifests. */
+/**
+ * Translates a diagnosis, which is about the objects in a simulated cluster, into a file and a line of the manifests.
+ *
+ * A diagnosis is a chain of links that leads from the symptom to the root cause, and each link may name an object and a field. If a link
+ * names the Pod `web-5d8f7-x2x9k`, no file has that Pod, so this follows its owners to the Deployment `web`, and takes the manifest of
+ * that.
+ */
 
 import { keyFor } from '../../../api/object.ts'
 import type { World } from '../../../cluster/world.ts'
@@ -22,11 +28,14 @@ export function manifestOfLink({ world, applied }: InstalledManifests, { object 
   return owner && applied.findLast((one) => one.object.metadata.uid === owner.metadata.uid)?.manifest
 }
 
-/** The root, unless that is an object that the cluster creates, such as the ServiceAccount "default". */
+/**
+ * The link nearest to the root cause whose object has a manifest. That is the root cause itself, unless the cluster has created its
+ * object, as it does the ServiceAccount "default".
+ */
 export const lastLinkInManifests = (installed: InstalledManifests, chain: Chain): Link | undefined =>
   chain.findLast((link) => manifestOfLink(installed, link))
 
-/** The place of the root, or else of the last link that lies in the manifests. */
+/** Where a finding about the chain points: the field of `lastLinkInManifests`. */
 export function placeOfChain(installed: InstalledManifests, chain: Chain): Place | undefined {
   const link = lastLinkInManifests(installed, chain)
   return link && locationIn(manifestOfLink(installed, link)!, link.field).place

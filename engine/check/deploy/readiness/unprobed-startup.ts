@@ -1,4 +1,10 @@
-/** Without a probe, a Pod is ready before its server listens, so only the image rules say how long to wait for that. */
+/**
+ * Works out how long the servers without a readiness or startup probe take to start.
+ *
+ * The kubelet calls such a container ready at once. If an image rule says `startup: 30s`, the Pod is therefore ready 30 seconds before
+ * its server listens, and requests to its Service fail until then. No status shows that, so whoever waits for the application takes the
+ * time from the image rules.
+ */
 
 import { matchesSelector } from '../../../api/selector.ts'
 import type { Container, Service } from '../../../api/types.generated.ts'
@@ -11,7 +17,10 @@ import { titleOf } from '../../model/objects/identity.ts'
 import type { ManifestIndex } from '../../model/objects/inventory.ts'
 import { isBatchWorkload, type Workload } from '../../model/objects/workload.ts'
 
-/** It is 0 if the liveness probe kills the container first, because no wait helps then. */
+/**
+ * The time for which a container is ready but does not listen yet. It is 0 if a probe covers the start. It is also 0 if the liveness
+ * probe kills the container before it listens, because no wait helps then.
+ */
 function unprobedStartupOf({ manifest }: Workload, container: Container, images: ImageSettings): Millis {
   const { readinessProbe, startupProbe, livenessProbe } = container
   const rule = readinessProbe || startupProbe ? undefined : ruleOfContainer(images, container, titleOf(manifest))
@@ -19,6 +28,7 @@ function unprobedStartupOf({ manifest }: Workload, container: Container, images:
   return livenessProbe && time > seconds(secondsAllowedBy(livenessProbe)) ? 0 : time
 }
 
+/** The longest such time among the long-running workloads that a Service selects. */
 export function longestUnprobedStartup(
   workloads: readonly Workload[],
   index: ManifestIndex,

@@ -1,4 +1,9 @@
-/** The wording for an expectation that allows no failed request, and that held although a real request may fail by chance. */
+/**
+ * The text for an expectation that allows no failed request, and that held although a real request may fail by chance.
+ *
+ * For example, a Pod without a preStop hook stops while kube-proxy still sends requests to it. No simulated request happened to arrive in
+ * that moment, but a real one can. So the expectation "held only if no request of web loses a race with a Pod that starts or stops".
+ */
 import { onlyIfText } from '../../model/results/check-result.ts'
 import type { TrafficResult } from '../../model/runs/run-metrics.ts'
 import type { FindingText } from '../rule.ts'

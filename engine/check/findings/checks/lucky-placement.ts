@@ -1,4 +1,9 @@
-/** The wording for an expectation that held with a placement of Pods which their specs do not require. */
+/**
+ * The text for an expectation that held only because of where the scheduler happened to put the Pods.
+ *
+ * For example, two replicas survive the loss of a node because they were on different nodes. If no topologySpreadConstraints or affinity
+ * require that, a real scheduler may put both on one node.
+ */
 import { HOSTNAME_LABEL, ZONE_LABEL } from '../../../api/well-known-names.ts'
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
 import { joinNames } from '../wording.ts'

@@ -1,4 +1,14 @@
-/** Puts facts about programs into words, and into the fields of the image rules that state them. */
+/**
+ * Writes the sentences about a verdict that depends on how the user's programs behave.
+ *
+ * A Check is repeated with programs that differ from the plain stand-in (`model/runs/ordinary-program.ts`). Suppose that it fails if
+ * `web` takes five seconds to start, and passes if that takes one. The report then needs three phrases:
+ * - the fact that does the harm: "web takes 5s to start" (`factsClause`);
+ * - the limit within which the expectation holds: "only if web starts within 1s" (`conditionsText`);
+ * - the image rule with which the user can state that: `startup: 1s` (`statingAdvice`).
+ *
+ * The second half of the file is about a Check that is broken even with the plain stand-in, and says which other programs fail too.
+ */
 
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { formatDuration } from '../../../std/duration.ts'
@@ -73,7 +83,10 @@ export const conditionClause = (condition: ProgramCondition): string =>
 export const conditionsText = (conditions: readonly ProgramCondition[]): string =>
   onlyIfText(conditions.map(conditionClause))
 
-/** @param harmlessFacts They have the program's other calls, which a rule with `paths` must go on to list. */
+/**
+ * The fields of an image rule which state that a program stays within a limit, such as `{startup: 1s}`.
+ * @param harmlessFacts These include the program's other calls. A rule states that one call is not made by listing all those that are.
+ */
 function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]): JsonObject {
   const { harmful, harmless } = limit
   switch (harmful.type) {
@@ -102,7 +115,10 @@ function additionText(rule: ImageRule, fields: JsonObject): string {
   return `${change} the image rule "${rule.match}"`
 }
 
-/** Says how to state that each condition is met by its first fact. */
+/**
+ * Tells the user which image rules to write or extend if the conditions are true. A condition may have alternatives ("web does not need
+ * db or db starts at once"), and the advice is for the first of them.
+ */
 export function statingAdvice(conditions: readonly ProgramCondition[], harmlessFacts: readonly ProgramFact[]): string {
   const limits = conditions.map(([first]) => first!)
   const rules = [...groupBy(limits, ({ harmful }) => JSON.stringify(harmful.program.scope)).values()].map((own) => {
@@ -163,7 +179,10 @@ function sparedShutdownLine(names: readonly string[], spared: Shutdown): string 
   return `${hit}, but not if you let the program serve for another ${time} (\`onSigterm: {drainAfter: ${time}}\`).`
 }
 
-/** The programs that the failure spares. A reader who has one of those can state that, and one who has not can change the program. */
+/**
+ * Names the programs with which the failed run passes, such as one that finishes its requests on SIGTERM. A user who has such a program
+ * can state that in an image rule, and any other can change the program.
+ */
 export function sparedProgramLines({
   hitsSlowerPrograms,
   withOpenShutdown,
@@ -178,7 +197,7 @@ export function sparedProgramLines({
     : [...lines, `This run does not fail with ${slower}. If yours do, state that in image rules.`]
 }
 
-/** The same, or else a line that says that the failure spares none. */
+/** The lines of `sparedProgramLines`, or else one which says that the run fails with every program that was tried. */
 export function failingProgramLines(programs: FailingPrograms): readonly string[] {
   const spared = sparedProgramLines(programs)
   if (spared.length > 0) return spared

@@ -1,4 +1,10 @@
-/** The wording for steps that did not take their full effect on what an expectation reads. */
+/**
+ * The texts for an expectation that no run violated, but that the steps of the Check did not really put to the test.
+ *
+ * For example, a step changes a ConfigMap, and the expectation is that the Pods stay ready. If no Pod reads the new value, they stay
+ * ready whatever the value is. `UntestedSteps` lists the cases in which the expectation was not tested at all, and `StepScope` those in
+ * which it held, with a caveat.
+ */
 import { type CheckProblemText, checkProblemText } from '../../../conditions/problems/problem-text.ts'
 import { checkStepTitle, type StepTranscript } from './step-cause.ts'
 

@@ -1,4 +1,9 @@
-/** The wording for an expectation that held, although kubefold has warned of a mistake that its runs could not show. */
+/**
+ * The text for an expectation that held, although a lint has warned of a mistake that no run can show.
+ *
+ * For example, a container's command needs a shell, and is run without one. The real program would fail, but a stand-in starts all the
+ * same. So the expectation "held only if this is harmless", followed by the warning.
+ */
 import { counted } from '../../../std/plural.ts'
 import type { Finding } from '../../model/findings/finding.ts'
 import type { FindingText } from '../rule.ts'

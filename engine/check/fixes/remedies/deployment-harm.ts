@@ -1,4 +1,10 @@
-/** A trial starts from a cluster that already has the edit. This judges the step that it skips: deploying the edit to a running workload. */
+/**
+ * Decides whether applying a fix to a running workload would itself cause an outage.
+ *
+ * kubefold tests a fix by installing the edited manifests in a new cluster. That never shows the rollout from the old manifests to the
+ * new ones, which the user's cluster has to go through. For example, adding a readiness probe to a StatefulSet with one replica restarts
+ * its only Pod.
+ */
 import { type Deployment, minAvailable } from '../../../controllers/deployment/deployment.ts'
 import { jsonAtPath, jsonEquals, jsonMapAt } from '../../../std/json-value.ts'
 import { minReplicasOf } from './related-objects.ts'
@@ -21,9 +27,10 @@ function stopsAllPods(target: Target): boolean {
 }
 
 /**
- * A clause, or undefined if the workload keeps serving. Removing `replicas: 6` makes the next apply scale down to one
- * Pod, so `--fix` removes that field only if its value is 1. A change of the Pod template stops all Pods of a
- * StatefulSet with one replica, and of a Deployment whose strategy keeps none available.
+ * Says what the harm is, such as "Deployment shop/web would go from 6 replicas to 1". Undefined if the workload keeps serving.
+ *
+ * Removing `replicas: 6` makes the next apply scale down to one Pod, so `--fix` removes that field only if its value is 1. A change of
+ * the Pod template stops all Pods of a StatefulSet with one replica, and of a Deployment whose strategy keeps none available.
  */
 export function deploymentHarmOf({
   before,

@@ -1,4 +1,10 @@
-/** Holds the edits that a cause calls for to the caution of the catalogue, and says which of them `--fix` may write. */
+/**
+ * Classifies the edits that a diagnosed cause proposes, such as "set `terminationGracePeriodSeconds` to 60".
+ *
+ * - `remedyOfChange` names the remedy that edits the same field, here `grace-period`. What limits that remedy, such as `--skip-remedy
+ *   grace-period`, can then limit the edit too.
+ * - `isSafeToWrite` says whether `--fix` may write the edit to the user's files, or must leave the decision to the user.
+ */
 import { DEFAULT_GRACE_SECONDS } from '../../../kinds/core/pod/lifecycle.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { getOwn } from '../../../std/own.ts'
@@ -6,6 +12,7 @@ import type { ObjectChange } from '../../model/applications/remedy.ts'
 import { type FieldPath, kindOf } from '../../model/objects/identity.ts'
 import type { RemedyName } from '../../model/results/fix-result.ts'
 
+/** By the kind of an object, or by a key anywhere in the path of a field. */
 const REMEDY_OF_KEY: Readonly<Record<string, RemedyName>> = {
   PodDisruptionBudget: 'budget',
   replicas: 'replicas',

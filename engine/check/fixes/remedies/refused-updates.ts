@@ -1,4 +1,10 @@
-/** A trial only creates objects. This runs the update validation of the API server, to find the changes that it would reject for an existing object. */
+/**
+ * Finds the fixes that cannot be applied to an existing object, because they change an immutable field, such as the `selector` of a
+ * Deployment.
+ *
+ * kubefold tests a fix by creating the edited objects in a new cluster, where such a change is accepted. So this also runs the API
+ * server's validation of an update from the old manifest to the edited one.
+ */
 import type { Draft, KubeObject } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'
 import { strategyFor } from '../../../kinds/index.ts'
@@ -14,9 +20,10 @@ function isUpdateRefused(before: Manifest, after: Manifest): boolean {
   const validateUpdate = served && strategyFor(resourceNameOf(served))?.validateUpdate
   if (!validateUpdate) return false
   const stored = (manifest: Manifest): KubeObject & Draft => storedFormOf(manifest) as KubeObject & Draft
-  // A manifest lacks what the server fills in, such as the selector of a Job. The errors about that come without any change too.
-  const unrelated = validateUpdate(stored(after), stored(after), '')
-  return validateUpdate(stored(after), stored(before), '').length > unrelated.length
+  // A manifest lacks what the server fills in, such as the selector of a Job. That causes errors even in an update that
+  // changes nothing, so only additional errors count.
+  const errorsWithoutChange = validateUpdate(stored(after), stored(after), '')
+  return validateUpdate(stored(after), stored(before), '').length > errorsWithoutChange.length
 }
 
 /** The manifests in which the changes touch an immutable field. */

@@ -1,4 +1,13 @@
-/** Tests whether a chart's failure depends on what only the pipeline knows, by rendering the chart with other values in its place. */
+/**
+ * Tests whether a chart that fails to render would also fail with the values that only the pipeline knows.
+ *
+ * Suppose that the pipeline runs `helm upgrade --set image.tag=$TAG`, and that the chart fails here. The failure may be kubefold's own
+ * fault, because it does not know `$TAG`, so it starts as a warning with a doubt. This renders the chart again with `image.tag=other`,
+ * `image.tag=99.0.0` and so on. If it fails in the same way each time, the tag is not the reason, and the failure is an error.
+ *
+ * Trying values proves nothing if the chart needs one particular value, as `index .Values.regions .Values.region` does. The doubt then
+ * remains.
+ */
 
 import { unique } from '../../../std/lists.ts'
 import { helmFailureOf } from '../../findings/helm/helm-render.ts'
@@ -11,9 +20,11 @@ import { cachedChart } from '../charts/chart-cache.ts'
 import { type LoadedChart, loadChart } from '../helm/helm.ts'
 import { isReleaseName } from '../helm/release-name.ts'
 
+/** What the deploy command passes to Helm with a value that kubefold cannot know. */
 export interface Unknowns {
   /** The keys of `--set`. */
   readonly keys: readonly string[]
+  /** The name or the namespace of the release. */
   readonly fields: readonly ('name' | 'namespace')[]
 }
 
@@ -66,12 +77,25 @@ function variantsOf(release: Release, { keys, fields }: Unknowns, values: readon
   )
 }
 
+/** The same for two renders that fail at the same place for the same reason. */
 function failureIdentity(finding: Finding): string {
   const { summaryWithoutLine, violations } = helmFailureOf(finding)!.error
   return JSON.stringify([placeText(finding.place), summaryWithoutLine, violations])
 }
 
-/** Whether the chart fails as in `loaded` with every value of the unknowns that it accepts. */
+/** The template actions of the chart that read one of the unknowns, such as `{{ .Values.image.tag | quote }}`. */
+function actionsReadingUnknowns(files: FileTree, chart: string, { keys, fields }: Unknowns): readonly string[] {
+  const names = [
+    ...keys.map((key) => key.split('.').at(-1)!),
+    ...fields.map((field) => (field === 'name' ? 'Name' : 'Namespace')),
+  ]
+  return [...cachedChart(files, chart).files.values()].flatMap(({ text }) => actionsReading(text, names))
+}
+
+/** The strings and numbers in an action, such as `prod` in `{{ if eq .Values.stage "prod" }}`. Each may lead into another branch. */
+const literalsIn = (action: string): readonly string[] => action.match(/(?<=")[\w.-]+(?=")|(?<= )\d+\b/g) ?? []
+
+/** Whether the chart fails as in `loaded` with every value of the unknowns that it accepts. It is false if that cannot be tested. */
 export function failsWithOtherValues(
   files: FileTree,
   chart: string,
@@ -83,22 +107,21 @@ export function failsWithOtherValues(
   if (!failure || unknowns.keys.length + unknowns.fields.length === 0) return false
   const { error } = helmFailureOf(failure)!
   const { violations, renderedTemplate, position } = error
-  if (violations?.paths.some((path) => unknowns.keys.includes(path.join('.')))) return false
+  const schemaRejectsUnknown = violations?.paths.some((path) => unknowns.keys.includes(path.join('.')))
+  if (schemaRejectsUnknown) return false
   // Without a template or a schema to blame, Helm could not even read the chart or its values.
   if (!violations && !renderedTemplate && !position) return true
-  const names = [
-    ...unknowns.keys.map((key) => key.split('.').at(-1)!),
-    ...unknowns.fields.map((field) => (field === 'name' ? 'Name' : 'Namespace')),
-  ]
-  const actions = [...cachedChart(files, chart).files.values()].flatMap(({ text }) => actionsReading(text, names))
+  const actions = actionsReadingUnknowns(files, chart, unknowns)
   if (actions.some((action) => NEEDS_EXACT_VALUE.test(action))) return false
   if (error.kind === 'required-or-fail' && actions.some((action) => MAY_VALIDATE.test(action))) return false
-  const literals = actions.flatMap((action) => action.match(/(?<=")[\w.-]+(?=")|(?<= )\d+\b/g) ?? [])
-  const variants = variantsOf(release, unknowns, unique([...TYPICAL_VALUES, ...literals]))
+  const variants = variantsOf(release, unknowns, unique([...TYPICAL_VALUES, ...actions.flatMap(literalsIn)]))
   return variants.length <= MAX_RENDERS && isRepeatedBy(files, chart, variants, failure)
 }
 
-/** A variant whose value the chart refuses says nothing about the failure. */
+/**
+ * Whether at least one variant has the same failure, and none renders or fails for another reason. A variant whose value the chart
+ * refuses, such as a list in place of a number, says nothing about the failure, and is ignored.
+ */
 function isRepeatedBy(files: FileTree, chart: string, variants: readonly Release[], failure: Finding): boolean {
   let isRepeated = false
   for (const variant of variants) {

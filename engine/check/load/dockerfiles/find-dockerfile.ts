@@ -94,24 +94,31 @@ function buildsIn(files: FileTree, root: string): Builds {
 }
 
 /**
- * The builds that fit an image best. Those with its full name come first. The last part of the name is enough if no other image has it, and if the
- * build does not name another registry or owner.
+ * The builds that fit an image best.
+ * @param hasNamesake Another image has the same last part, as `a/web` and `b/web` have. Only the exact name can then tell them apart.
  */
 function buildsOfImage(builds: Builds, image: string, hasNamesake: boolean): readonly ImageBuild[] {
   const { ofPipeline, ofCompose, ofPaths, projects } = builds
   const name = nameOfImage(image)
+  // A build of `$REGISTRY/web` has an asterisk in place of the variable, which matches any registry.
   const hasFullName = (build: ImageBuild): boolean =>
-    build.image.includes('/') && nameOfImage(build.image) === name && matchesWildcard(image, build.image)
-  const named = (list: readonly ImageBuild[], wanted: string): readonly ImageBuild[] =>
-    list.filter((build) => !hasNamesake && nameOfImage(build.image) === wanted && !/^[^*]+\//.test(build.image))
+    build.image.includes('/') &&
+    nameOfImage(build.image) === name &&
+    matchesWildcard(image, build.image) &&
+    !(hasNamesake && build.image.includes('*'))
+  const namesRegistryOrOwner = (build: ImageBuild): boolean => /^[^*]+\//.test(build.image)
+  const withShortName = (list: readonly ImageBuild[], wanted: string): readonly ImageBuild[] =>
+    list.filter((build) => nameOfImage(build.image) === wanted && !namesRegistryOrOwner(build))
   // The repository `shop` may call the image of its folder `web` `shop-web`.
-  const part = projects.find((project) => name.startsWith(project))
-  const names = part === undefined ? [name] : [name, name.slice(part.length)]
+  const project = projects.find((one) => name.startsWith(one))
+  const shortNames = project === undefined ? [name] : [name, name.slice(project.length)]
+  // From the best evidence to the weakest. The first list that is not empty decides.
   const candidates = [
-    ...[ofPipeline, ofCompose].map((list) =>
-      list.filter((build) => hasFullName(build) && !(hasNamesake && build.image.includes('*'))),
+    ofPipeline.filter(hasFullName),
+    ofCompose.filter(hasFullName),
+    ...(hasNamesake ? [] : shortNames).flatMap((wanted) =>
+      [ofPipeline, ofCompose, ofPaths].map((list) => withShortName(list, wanted)),
     ),
-    ...names.flatMap((wanted) => [ofPipeline, ofCompose, ofPaths].map((list) => named(list, wanted))),
   ]
   return distinctBy(candidates.find(({ length }) => length > 0) ?? [], ({ file, target }) => `${file} ${target}`)
 }

@@ -52,19 +52,23 @@ export function applicationAt(application: Application, target: InstallTarget): 
 }
 
 /**
- * Whether the files speak against a move, because more objects name the guessed namespace itself than the new one, or because all that are
- * in it name it, so that none moves. A chart that does not render there has no objects, and so no errors, which proves nothing either.
+ * Whether the files speak against installing the application at `target`, so that a check there would prove nothing.
+ * @param from The application as kubefold has loaded it, for example into `default`.
+ * @param moved The same application at `target`, for example in `shop`.
  */
 export function isImplausibleMove(
   from: NamespacedManifests,
   moved: NamespacedManifests,
   { namespace }: InstallTarget,
 ): boolean {
+  // A chart that does not render there has no objects, and so no errors either.
   if (moved.manifests.length === 0 && from.manifests.length > 0) return true
+  if (namespace === undefined) return false
   const countIn = ({ manifests }: NamespacedManifests, name: string): number =>
     manifests.filter(({ object }) => writtenNamespace(object) === name).length
-  if (namespace === undefined) return false
-  const staying = countIn(moved, guessedNamespaceOf(from))
-  const arriving = countIn(moved, namespace) - countIn(from, namespace)
-  return staying > countIn(from, namespace) || (staying > 0 && arriving === 0)
+  // An object that is still in `default` after the move says `namespace: default` itself.
+  const namingOldNamespace = countIn(moved, guessedNamespaceOf(from))
+  const namingNewNamespace = countIn(from, namespace)
+  const hasNoObjectMoved = countIn(moved, namespace) === namingNewNamespace
+  return namingOldNamespace > namingNewNamespace || (namingOldNamespace > 0 && hasNoObjectMoved)
 }

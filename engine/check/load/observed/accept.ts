@@ -1,4 +1,10 @@
-/** Turns what a cluster or a dump has sent into an object that the engine can rely on. */
+/**
+ * Validates an object that a real cluster or a dump has sent, before the diagnosis reads it.
+ *
+ * The engine trusts stored objects: it reads `spec.containers` of a Pod without testing whether that exists. But a dump may have been
+ * edited by hand. So each object is decoded by its API type, and is refused if a field has the wrong type, or if a field that the engine
+ * relies on is missing.
+ */
 import { decode } from '../../../api/decode.ts'
 import type { KubeObject, ResourceName } from '../../../api/object.ts'
 import { podTemplatePathOf } from '../../../api/pod-template.ts'
@@ -60,7 +66,10 @@ const isTooDeep = (value: unknown, levelsLeft = DOCUMENT_DEPTH.max): boolean =>
   value !== null &&
   (levelsLeft === 0 || Object.values(value).some((inner) => isTooDeep(inner, levelsLeft - 1)))
 
-/** Only the metadata of an unknown kind has a known type. */
+/**
+ * Returns the decoded object, or the end of a sentence about what is wrong with it. For a kind that is not built in, only the metadata
+ * has a known type, which is borrowed from a Namespace.
+ */
 function decoded(sent: JsonObject, apiVersion: string, kind: string): JsonObject | string {
   const served = kindOfObject(apiVersion, kind)
   if (!served && isTooDeep(sent)) return 'is nested too deeply'

@@ -1,4 +1,11 @@
-/** Removes the values of Secrets from an observation: from the Secrets themselves, and wherever a message, a log or a setting repeats one. */
+/**
+ * Removes secret values from what was read from a real cluster or a dump, before the diagnosis can quote them.
+ *
+ * If a Secret has the password `hunter2-x9`, three things are masked:
+ * - that value in the Secret itself, whose keys stay;
+ * - each copy of it in free text, such as the message of an Event, a variable of a container or a log;
+ * - whatever merely looks like a credential, such as `--password=abc` in a command line, because not every Secret may have been read.
+ */
 import type { KubeObject } from '../../../api/object.ts'
 import type { Observation, ObservedObject } from '../../../cluster/observed/observation.ts'
 import { isBase64, textOfBase64 } from '../../../std/base64.ts'
@@ -28,23 +35,26 @@ function withMaskedMessage(report: JsonValue): JsonValue {
   return { ...report, message: maskLines(report.message) }
 }
 
-function maskedField(key: string, value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
+function maskedField(key: string, value: JsonValue, mask: Mask, isFreeText: boolean): JsonValue {
   const written = key === 'command' || key === 'args' ? withoutCredentials(value) : value
-  const masked = withMask(written, mask, isFree || FREE_TEXT.has(key))
+  const masked = withMask(written, mask, isFreeText || FREE_TEXT.has(key))
   return key === 'terminated' ? withMaskedMessage(masked) : masked
 }
 
-/** It copies only what it changes, because a dump may be large. */
-function withMask(value: JsonValue, mask: Mask, isFree: boolean): JsonValue {
-  if (typeof value === 'string') return isFree ? mask(value) : value
+/**
+ * Masks the strings within a value. It copies only what it changes, because a dump may be large.
+ * @param isFreeText The value is below one of the fields of `FREE_TEXT`. No other string is masked.
+ */
+function withMask(value: JsonValue, mask: Mask, isFreeText: boolean): JsonValue {
+  if (typeof value === 'string') return isFreeText ? mask(value) : value
   if (isList(value)) {
-    const items = value.map((item) => withMask(item, mask, isFree))
+    const items = value.map((item) => withMask(item, mask, isFreeText))
     return items.some((item, index) => item !== value[index]) ? items : value
   }
   if (!isMap(value)) return value
   let masked = value
   for (const key in value) {
-    const inner = maskedField(key, value[key]!, mask, isFree)
+    const inner = maskedField(key, value[key]!, mask, isFreeText)
     if (inner !== value[key]) masked = { ...masked, [key]: inner }
   }
   return masked
@@ -55,7 +65,7 @@ const decoded = (value: JsonValue): string => (typeof value === 'string' && isBa
 /** `echo VALUE | base64` adds a newline by mistake, so the mask of a single line keeps it. */
 const maskOfValue = (text: string): string => (/^[^\n]+\n$/.test(text) ? `${MASK}\n` : MASK)
 
-function withoutValues({ data, stringData, ...secret }: JsonObject): JsonObject {
+function secretWithoutValues({ data, stringData, ...secret }: JsonObject): JsonObject {
   const masks = [
     ...Object.entries(jsonMapAt(data)).map(([key, value]) => [key, maskOfValue(decoded(value))]),
     ...Object.keys(jsonMapAt(stringData)).map((key) => [key, MASK]),
@@ -68,10 +78,11 @@ const asJson = ({ object }: ObservedObject): JsonObject => object as unknown as 
 
 const isSecret = ({ resource }: ObservedObject): boolean => resource === 'secrets'
 
+/** Returns the function that masks the values of these Secrets in a text. Without any Secret, it still masks the password in a URL. */
 function maskOf(objects: readonly ObservedObject[]): Mask {
   const entries = objects.filter(isSecret).flatMap((secret) => secretDataIn(asJson(secret)))
   if (entries.length === 0) return (text) => (text.includes('://') ? withoutUrlCredentials(text) : text)
-  // The names in these are public, even if a Secret repeats one.
+  // The names in these objects are public. If a Secret has `DB_HOST: db`, the name of the Service `db` is not masked.
   const named = objects.filter(({ resource, object }) => resource !== 'events' && !object.metadata.ownerReferences)
   const { mask } = secretsOf({ manifests: named.map(asJson).map(liveManifestOf), entries: () => entries })
   const masked = new Map<string, string>()
@@ -81,8 +92,9 @@ function maskOf(objects: readonly ObservedObject[]): Mask {
 export function withoutSecrets(observation: Observation): Observation {
   const mask = maskOf(observation.objects)
   const objects = observation.objects.map((one) => {
-    const object = isSecret(one) ? withoutValues(asJson(one)) : withMask(asJson(one), mask, false)
-    const masked = asJson(one).reason === 'Unhealthy' ? withMaskedMessage(object) : object
+    const object = isSecret(one) ? secretWithoutValues(asJson(one)) : withMask(asJson(one), mask, false)
+    const isProbeEvent = asJson(one).reason === 'Unhealthy'
+    const masked = isProbeEvent ? withMaskedMessage(object) : object
     return { ...one, object: masked as unknown as KubeObject }
   })
   // A program may also print a credential that is in no Secret, or in one that was not read.

@@ -1,6 +1,9 @@
 /**
- * Records which Dockerfile a pipeline builds under which name. For example, `docker build -t $REGISTRY/web:$TAG -f ops/Dockerfile .` builds the image
- * `web` from `ops/Dockerfile`. It does so only in a reading that has `builds`.
+ * Records which Dockerfile a pipeline builds under which name. For example, `docker build -t $REGISTRY/web:$TAG -f ops/Dockerfile .`
+ * builds the image `web` from `ops/Dockerfile`. The checker can then read in that Dockerfile how the program of a container starts.
+ *
+ * The readers of scripts, Makefiles and workflows call the functions here for each command (`call`) that they meet. They usually read a
+ * pipeline for what it deploys, and then nothing is recorded. Only `readImageBuilds` gives them a list `builds` to fill.
  */
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
 import type { YamlNode } from '../../../std/yaml/node.ts'
@@ -51,6 +54,10 @@ build-context label annotation platform secret ssh network cache-from cache-to b
     /\s/,
   )
 
+/**
+ * The name of a builder, or a variable such as `$DOCKER` or `$CONTAINER_TOOL`. `unknowns.ts` marks a variable with those special
+ * characters.
+ */
 const BUILDER =
   /^(?:docker|podman|nerdctl|buildah|buildx|minikube|az)$|^\uE000\w*(?:docker|container|engine)\w*\uE001\uE002$/i
 

@@ -1,8 +1,13 @@
-/** Chooses the number that decides a property, for its chart and for the drawing. */
+/**
+ * Chooses the number that the player plots for an expectation of a recorded run.
+ *
+ * A condition may measure several things, such as the ready Pods of `web` and the share of requests that failed, but a chart has room for
+ * one. If the expectation broke, that is the first number that was not within its threshold at that moment.
+ */
 import type { MeasuredValue, PropertyTrack, Threshold } from './recorded-run.ts'
 
 interface Measure extends Pick<MeasuredValue, 'label' | 'unit' | 'threshold'> {
-  /** One for each change of the property that has this number. */
+  /** Its value in each frame in which the state of the expectation changed. */
   readonly points: readonly { readonly frame: number; readonly value: number; readonly text: string }[]
 }
 
@@ -15,6 +20,7 @@ export const isWithin = (number: number, { type, value }: Threshold): boolean =>
     exactly: number === value,
   })[type]
 
+/** Whether it is a number that may have broken the expectation: it is beyond its threshold, or no threshold is known. */
 const mayBeWrong = ({ number, threshold }: MeasuredValue): boolean =>
   number !== undefined && !(threshold && isWithin(number, threshold))
 

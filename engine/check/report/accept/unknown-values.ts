@@ -1,4 +1,15 @@
-/** Finds what the unknown values of a chart can change, by rendering it with other values and comparing the objects. */
+/**
+ * Finds the fields of a chart's objects that depend on values which only the pipeline knows.
+ *
+ * Suppose that the pipeline runs `helm upgrade --set image.tag=$TAG`. kubefold cannot know the tag, so it has a doubt about the chart.
+ * But that doubt should not excuse an error in a Service, which the tag cannot change. So this renders the chart again with other tags,
+ * and compares the objects: only the field `image` differs. `doubt-reach.ts` then gives the doubt only to the findings that may depend on
+ * that field.
+ *
+ * A few renders prove something only if they reach every branch of the templates that depends on the value. The values to try therefore
+ * come from an analysis of how the templates use it. If that is not enough, the result is undefined, and the doubt applies to every
+ * finding that it might concern.
+ */
 
 import { groupBy } from '../../../std/group-by.ts'
 import type { JsonValue } from '../../../std/json-value.ts'
@@ -29,45 +40,60 @@ export interface Changes {
 /** A test that would need more renders is not made, and the doubt remains. */
 const MAX_RENDERS = 32
 
-/** The functions after which another value still prints or compares differently. */
-const TRANSPARENT =
+/**
+ * The template functions that pass a difference on: if another value goes into `quote`, another one comes out. That is not so for a
+ * function such as `hasPrefix`, whose result changes only for values that nobody can guess.
+ */
+const KEEPS_DIFFERENCES =
   /^(?:s?quote|to(?:String|Yaml|Json)|default|coalesce|printf?|n?indent|trim\w*|trunc|replace|lower|b64enc|sha256sum|tpl|include|int(?:64)?|[lg][te])$/
 
-/** Whether a few values show all that the use can do. A printed value without a target decides something, as in `if hasPrefix`. */
+/** Whether a few values are enough to show all that this use of a value can do. */
 function canBeTried({ usage, functions, target }: ValueUse): boolean {
-  if (!functions.every((name) => TRANSPARENT.test(name))) return false
+  if (!functions.every((name) => KEEPS_DIFFERENCES.test(name))) return false
+  // `eq .Values.mode "cluster"` says which value to try, and a comparison with something computed does not.
   if (usage.type === 'compared') return usage.literals.length > 0
-  return target !== undefined || (usage.type !== 'printed' && usage.type !== 'whole')
+  // A value that is read as text, but written to no known field, probably decides something, as in `if hasPrefix`.
+  const isReadAsText = usage.type === 'printed' || usage.type === 'whole'
+  return !isReadAsText || target !== undefined
 }
 
-/** A test of the map around a value, or a loop over it, does not read the value. */
-const readsValueAt = (unknown: ValuePath, { path, usage }: ValueUse): boolean =>
-  unknown.every((key, at) => [key, ANY_KEY, undefined].includes(path[at])) &&
-  (path.length >= unknown.length || !['tested', 'ranged', 'required'].includes(usage.type))
+/** Whether a use reads the value at the path `unknown`. For `image.tag`, `toYaml .Values.image` does, but `if .Values.image` does not. */
+function readsValueAt(unknown: ValuePath, { path, usage }: ValueUse): boolean {
+  const isOnSamePath = unknown.every((key, at) => [key, ANY_KEY, undefined].includes(path[at]))
+  const onlyTestsEnclosingMap = path.length < unknown.length && ['tested', 'ranged', 'required'].includes(usage.type)
+  return isOnSamePath && !onlyTestsEnclosingMap
+}
 
-/** A new value, and one for each outcome of the conditions on it. There are none if trying could miss an outcome. */
+/** The values that lead into the other branches of a condition: an empty one for `if`, and 2, 3 and 4 for a comparison with 3. */
+function valuesForBranches({ usage }: ValueUse, isNumber: boolean): readonly JsonValue[] {
+  if (usage.type === 'tested') return [isNumber ? 0 : '']
+  if (usage.type !== 'compared') return []
+  return usage.literals.flatMap<JsonValue>((value) =>
+    typeof value === 'number' ? [value - 1, value, value + 1] : [value],
+  )
+}
+
+/** A value that differs from the current one, and those for the branches. There are none if trying could miss a branch. */
 function valuesToTry(current: unknown, uses: readonly ValueUse[]): readonly JsonValue[] {
   if (current === undefined || typeof current === 'object' || !uses.every(canBeTried)) return []
   const isNumber =
     typeof current !== 'string' || uses.some(({ functions }) => functions.some((name) => /^int/.test(name)))
-  const other = isNumber ? (Number(current) || 0) + 1000 : `x${current}`
-  const deciding = uses.flatMap(({ usage }): readonly JsonValue[] => {
-    if (usage.type === 'tested') return [isNumber ? 0 : '']
-    if (usage.type !== 'compared') return []
-    return usage.literals.flatMap<JsonValue>((value) =>
-      typeof value === 'number' ? [value - 1, value, value + 1] : [value],
-    )
-  })
-  return unique(typeof current === 'boolean' ? [true, false, ...deciding.filter(Boolean)] : [other, ...deciding])
+  const forBranches = uses.flatMap((use) => valuesForBranches(use, isNumber))
+  if (typeof current === 'boolean') return unique([true, false, ...forBranches.filter(Boolean)])
+  const different = isNumber ? (Number(current) || 0) + 1000 : `x${current}`
+  return unique([different, ...forBranches])
 }
 
-/** Every combination of the values to try, or none. */
+/**
+ * Every combination of the values to try at these paths. There are none if one of the values cannot be tested, or if there are too many.
+ */
 function combinationsOf(
   { chart, values }: ChartRenderer,
   paths: readonly ValuePath[],
 ): readonly (readonly ValueOverride[])[] {
   if (paths.length === 0) return [[]]
   const { uses, usesInTexts, isComplete, lacksTemplates } = analyzeChart(chart)
+  // A value may itself be a template, which the chart passes to `tpl`.
   const inValues = usesInTexts(
     scalarFieldsIn(values as JsonValue).flatMap(({ text }) => (text.includes('{{') ? text : [])),
   )

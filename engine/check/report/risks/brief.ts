@@ -1,4 +1,10 @@
-/** Chooses what a report of risks says if it has to fit a screen. */
+/**
+ * Chooses the risks that the short report of `kubefold risks` lists, because it has to fit a screen.
+ *
+ * A measured risk is one whose harm an experiment has shown for the manifests as they are, such as an outage during a drain. The other
+ * risks have a condition that the manifests do not decide, such as "if /healthz of web calls db". Measured risks are always listed, and
+ * the others as far as there is room.
+ */
 import { seconds } from '../../../std/time.ts'
 import type { Harm, Risk, RiskReport } from '../../model/risks/risk-report.ts'
 import { shownEntriesOf } from './entries.ts'
@@ -23,17 +29,23 @@ const LONG_OUTAGE = seconds(120)
 export const isSevere = ({ type, duration = 0, endsWithFault }: Harm): boolean =>
   type !== 'outage' || duration >= LONG_OUTAGE || Boolean(endsWithFault)
 
-/** The first risk of each essential entry, and as many others as fit, by rank. */
+/**
+ * An entry is one numbered item of the report, which several risks may share. This starts with the first risk of the top entry and of each
+ * essential one, and then adds further risks in the order of their rank, until one does not fit.
+ */
 export function risksThatFit(report: RiskReport, fits: (listed: readonly Risk[]) => boolean): readonly Risk[] {
-  const leaders = shownEntriesOf(report).map(([first]) => first!)
-  const listed = leaders.filter((risk, index) => index === 0 || isEssential(risk))
-  const hasHarm = listed.some(isMeasured)
-  const hidesHarm = report.risks.slice(report.shownRisks).some(isMeasured)
+  const firstOfEntries = shownEntriesOf(report).map(([first]) => first!)
+  const listed = firstOfEntries.filter((risk, index) => index === 0 || isEssential(risk))
+  const listsMeasuredRisk = listed.some(isMeasured)
+  const omitsMeasuredRisk = report.risks.slice(report.shownRisks).some(isMeasured)
+  // Beside measured risks, one with a condition is worth its lines only if the user can settle it by answering a question, and if no
+  // measured risk had to be left out.
+  const isTooSpeculative = ({ condition }: Risk): boolean =>
+    listsMeasuredRisk && condition !== undefined && (omitsMeasuredRisk || !condition.question)
   for (const risk of shownRisksOf(report)) {
     if (listed.includes(risk)) continue
-    if (!leaders.includes(risk) && isCuredWith(risk, listed)) continue
-    const isSpeculation = hasHarm && risk.condition && (hidesHarm || !risk.condition.question)
-    if (isSpeculation || !fits([...listed, risk])) break
+    if (!firstOfEntries.includes(risk) && isCuredWith(risk, listed)) continue
+    if (isTooSpeculative(risk) || !fits([...listed, risk])) break
     listed.push(risk)
   }
   return listed

@@ -33,6 +33,7 @@ export interface ReadableNode extends GraphNode {
   readonly isAdvice?: true
 }
 
+/** Marks the objects in the graph of the HTML report whose only warnings are advice, so that they are not drawn as warnings. */
 function withAdviceInGraph(application: ApplicationResult, isAdvice: (finding: Finding) => boolean): ApplicationResult {
   const { graph, findings } = application
   if (!graph) return application
@@ -49,16 +50,19 @@ function withAdviceInGraph(application: ApplicationResult, isAdvice: (finding: F
 export function withAdviceApart(report: Report, exit: number, options: AdviceOptions): ReadableReport {
   const { fullAdvice = [], verbose } = options
   const additions = { questions: questionsOf(report), selfContainedOffer: selfContainedOffer(report, exit) }
+  // A verbose report sets nothing apart, but its verdict must give the same counts as that of the short one.
   if (verbose) return { ...report, ...additions, countedAs: withAdviceApart(report, exit, { fullAdvice }) }
+  // This is set if the run fails only because of `--fail-on` or `--strict`. Whatever may be the reason for that must be shown in full.
   const threshold = exceededThreshold(report, exit)
-  if (fullAdvice === 'all' || (threshold && threshold.failOn !== 'warning')) return { ...report, ...additions }
+  const mayFailOnAdvice = threshold !== undefined && threshold.failOn !== 'warning'
+  if (fullAdvice === 'all' || mayFailOnAdvice) return { ...report, ...additions }
   const isAdvice = (finding: Finding): boolean => countsAsAdvice(finding, fullAdvice)
-  // With a base, every finding is one that the change adds, which is evidence of a mistake.
-  const isShortened = (finding: Finding): boolean =>
-    !threshold &&
-    (whyNotDeployed(finding) !== undefined || (!report.base && dependsOnUnseen(finding))) &&
-    mayBeShortened(finding, fullAdvice) &&
-    !isAdvice(finding)
+  const isShortened = (finding: Finding): boolean => {
+    if (threshold || isAdvice(finding) || !mayBeShortened(finding, fullAdvice)) return false
+    const mayNotBeDeployed = whyNotDeployed(finding) !== undefined
+    // With a base, every finding is one that the change adds, which is evidence of a mistake.
+    return mayNotBeDeployed || (!report.base && dependsOnUnseen(finding))
+  }
   const withoutAdvice = <Part extends Pick<Report, 'findings'>>(part: Part): Part => ({
     ...part,
     findings: part.findings.filter((finding) => !isAdvice(finding) && !isShortened(finding)),

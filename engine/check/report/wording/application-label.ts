@@ -5,8 +5,10 @@ import type { ApplicationResult } from '../../model/results/report.ts'
 const FILE_EXTENSION = /\.[a-z]+$/i
 
 /**
- * One of several alternatives in a folder is named after the file that sets it apart, but has other files too. Its name alone would seem
- * to say that this file holds the finding.
+ * Usually the label is the name of the application. The exception is a folder with files that are alternatives, such as
+ * `k8s/web-dev.yaml` and `k8s/web-prod.yaml`. Each of those forms an application together with the other files of the folder, and gives
+ * it its name. "Found in k8s/web-dev.yaml" would mislead if the finding is in `k8s/db.yaml`, so the label is `k8s (variant with
+ * web-dev.yaml)`.
  */
 export function applicationLabel({
   type,

@@ -1,6 +1,12 @@
 /**
- * Decides where a report for people shows the findings that await an answer: each below one of its questions, and not among the other
- * findings. Any of them may be a real error, so only those in files that may not be in use are ever left out.
+ * Decides where a report for people shows the findings that await an answer.
+ *
+ * Such a finding would be an error but for a doubt that the user can settle. For example, a chart fails to render, but the pipeline may
+ * pass values that kubefold cannot see. The report then asks "Which values does charts/shop get?", and lists the finding below that
+ * question, and not among the other findings.
+ *
+ * A finding may have several questions, and is listed below only one of them. Any of these findings may be a real error, so only those in
+ * files that may not be in use are ever left out.
  */
 
 import { groupBy } from '../../../std/group-by.ts'
@@ -46,14 +52,15 @@ const rareFirst = (findings: readonly Finding[]): readonly Finding[] =>
     .toSorted((one, other) => one.length - other.length)
     .flat()
 
-function foldedFindings(unused: readonly Finding[]): readonly Finding[] {
+/** Those findings in files that may not be in use which the report counts, and does not list. */
+function findingsToOnlyCount(unused: readonly Finding[]): readonly Finding[] {
   if (unused.length <= MAX_UNUSED) return []
   return [...groupBy(rareFirst(unused), ({ rule }) => rule).values()].flatMap((same) => same.slice(MAX_UNUSED_OF_RULE))
 }
 
 /**
- * A missing object that something else may create needs no more than its line. With a base, it does: the change has added the finding,
- * which is evidence of a mistake.
+ * Whether a finding may be shown with its source lines and its fix. One line is enough for an unlikely one, such as a missing object that
+ * something else may create. With `--base` even that gets its details, because the change has added it, which is evidence of a mistake.
  */
 const deservesDetail = (finding: Finding, { base }: Report): boolean =>
   isLikely(finding) || (base !== undefined && !mayBeUnused(finding))
@@ -64,29 +71,39 @@ const belongsBelow = (finding: Finding, { text }: OpenQuestion): boolean => {
   return aboutUse.length === 0 || aboutUse.includes(text)
 }
 
-/** @param isComplete Every finding is listed and explained. */
-export function listingOf(report: ReadableReport, isComplete = false): Listing {
-  const awaited = (report.questions ?? []).filter(isAwaited)
-  const placed = new Set<string>()
-  const withOwn = awaited.map((question) => {
+interface QuestionWithFindings {
+  readonly question: OpenQuestion
+  readonly own: readonly Finding[]
+}
+
+/** Gives each finding to the first question that it belongs below. Findings in files that are in use come first. */
+function assignFindings(questions: readonly OpenQuestion[]): readonly QuestionWithFindings[] {
+  const assigned = new Set<string>()
+  return questions.map((question) => {
     const own = question.findings.filter(
-      (finding) => awaitsAnswer(finding) && belongsBelow(finding, question) && !placed.has(findingKey(finding)),
+      (finding) => awaitsAnswer(finding) && belongsBelow(finding, question) && !assigned.has(findingKey(finding)),
     )
-    for (const finding of own) placed.add(findingKey(finding))
+    for (const finding of own) assigned.add(findingKey(finding))
     const inUse = own.filter((finding) => !mayBeUnused(finding))
     return { question, own: [...rareFirst(inUse), ...rareFirst(own.filter(mayBeUnused))] }
   })
+}
+
+/** @param isComplete Every finding is listed and explained. */
+export function listingOf(report: ReadableReport, isComplete = false): Listing {
+  const withOwn = assignFindings((report.questions ?? []).filter(isAwaited))
   const all = withOwn.flatMap(({ own }) => own)
-  const folded = new Set(isComplete ? [] : foldedFindings(all.filter(mayBeUnused)))
-  const isShown = (finding: Finding): boolean => !folded.has(finding)
+  const onlyCounted = new Set(isComplete ? [] : findingsToOnlyCount(all.filter(mayBeUnused)))
+  const isShown = (finding: Finding): boolean => !onlyCounted.has(finding)
   const shownKeys = new Set(all.filter(isShown).map(findingKey))
+  // A question is asked only if the report shows one of its findings, below this question or below another.
   const questions = withOwn
     .filter(({ question }) => question.findings.some((finding) => shownKeys.has(findingKey(finding))))
     .map(({ question, own }) => ({ question, listed: own.filter(isShown) }))
   const firstOfEachCause = groupedByCause(all.filter((one) => deservesDetail(one, report))).map(([first]) => first!)
   const explained = new Set(isComplete ? all : firstOfEachCause.slice(0, MAX_EXPLAINED))
-  const rest = `${counted(folded.size, 'more finding')} in files that may not be in use: ${ruleCounts([...folded])}`
-  return { questions, explained, rest: folded.size > 0 ? rest : '' }
+  const rest = `${counted(onlyCounted.size, 'more finding')} in files that may not be in use: ${ruleCounts([...onlyCounted])}`
+  return { questions, explained, rest: onlyCounted.size > 0 ? rest : '' }
 }
 
 /** The questions of doubts whose answers can turn no finding into an error. */

@@ -1,4 +1,13 @@
-/** Groups the findings of `kubefold check` by cause, so that one cause in many places is shown once. */
+/**
+ * Groups the findings that have one explanation, so that a report explains it once, and gives the other findings a line each. The report
+ * calls such a group a cause. It is found by comparing findings, and has nothing to do with the typed causes of the diagnosis.
+ *
+ * `groupedByCause` takes three steps:
+ * 1. Findings with the same message belong together, wherever they are. Ten Deployments that use the tag `latest` form one group.
+ * 2. Groups that point at the same line are merged, although their messages name different objects. A mistake in a kustomize base shows
+ *    in every overlay.
+ * 3. Groups about things that are missing together are merged, such as three files that one kustomization lists in vain.
+ */
 
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'
@@ -52,11 +61,13 @@ function problemKey(finding: Finding): string {
   )
 }
 
-/** One line of a base or a template, which names other objects in each release. */
+/** The same for the findings that one line causes, such as a line of a base or a template, which yields other objects in each release. */
 export const lineKey = (finding: Finding): string =>
   [levelOf(finding), finding.rule, placeText(finding.place), withoutValues(stableMessage(finding))].join('\0')
 
-/** One object may have several problems at one place, such as two missing fields. They stay apart. */
+/**
+ * Step 2. Groups about the same object stay apart, because one object may have several problems at one place, such as two missing fields.
+ */
 function mergedByLine(groups: readonly (readonly Finding[])[]): readonly (readonly Finding[])[] {
   const merged: Finding[][] = []
   const byLine = new Map<string, Finding[]>()
@@ -95,21 +106,21 @@ export function rankedFindings(report: Report): readonly ReportedFinding[] {
 }
 
 /** The required fields that a template leaves empty in one object have one cause, and so have the files that one kustomization lacks. */
-function lackKeyOf(finding: Finding): string | undefined {
+function missingTogetherKey(finding: Finding): string | undefined {
   const { rule, place, object, foldPattern, cause } = finding
   const lacksValues = foldPattern === REQUIRED_FIELD_PATTERN && /(?:^|\/)templates\//.test(place.file)
   const lacksFiles = rule === kustomizeBuildRule.name && cause?.type === 'missing-entry'
   return lacksValues || lacksFiles ? [levelOf(finding), rule, place.file, object].join('\0') : undefined
 }
 
-function mergedByLack(groups: readonly (readonly Finding[])[]): readonly (readonly Finding[])[] {
-  const keyed = groups.map((group, index) => ({ group, key: lackKeyOf(group[0]!) ?? String(index) }))
+function mergedIfMissingTogether(groups: readonly (readonly Finding[])[]): readonly (readonly Finding[])[] {
+  const keyed = groups.map((group, index) => ({ group, key: missingTogetherKey(group[0]!) ?? String(index) }))
   return [...groupBy(keyed, ({ key }) => key).values()].map((same) => same.flatMap(({ group }) => group))
 }
 
 /** Each group has one cause, and its first finding is explained for all. */
 export const groupedByCause = (findings: readonly Finding[]): readonly (readonly Finding[])[] =>
-  mergedByLack(mergedByLine([...groupBy(findings, problemKey).values()]))
+  mergedIfMissingTogether(mergedByLine([...groupBy(findings, problemKey).values()]))
 
 export function causesOf(report: Report): readonly CauseGroup[] {
   const sightings = groupBy(

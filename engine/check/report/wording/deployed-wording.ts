@@ -1,4 +1,9 @@
-/** Says what a check took to be deployed, and why. */
+/**
+ * Writes the line of a report that says which applications kubefold takes to be deployed, and why. For example: "Deployed: k8s (kubectl
+ * apply at Makefile:2:2)."
+ *
+ * Each application has one of the four standings in `TITLES`, and the line has a sentence for each standing that occurs.
+ */
 
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'

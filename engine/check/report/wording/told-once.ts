@@ -1,8 +1,13 @@
-/** One run may break several expectations of a Check. The short report tells it for the first, and for the others only what differs. */
+/**
+ * Keeps the short report from printing the same timeline twice.
+ *
+ * One run may break several expectations of a Check, and each of those findings has the timeline of that run. The first finding keeps it.
+ * In the others, the lines that repeat it are replaced with "The run starts as for check.yaml:12:5.", and only what differs follows.
+ */
 import { type Finding, placeText } from '../../model/findings/finding.ts'
 import type { CauseGroup } from './causes.ts'
 
-/** A reference takes a line itself. */
+/** The sentence that refers to the first finding takes a line itself, so replacing a single line would save nothing. */
 const MIN_REPLACED_LINES = 2
 
 /** The number of lines with which both start. The times of a run are padded to its longest, so indentation does not count. */
@@ -11,12 +16,13 @@ function sharedLineCount(lines: readonly string[], told: readonly string[]): num
   return difference < 0 ? lines.length : difference
 }
 
+/** Replaces the lines at the start and at the end that the earlier finding has too. */
 function withoutToldLines(lines: readonly string[], { brief: told = [], place }: Finding): readonly string[] {
-  const start = sharedLineCount(lines, told)
-  if (start < MIN_REPLACED_LINES) return lines
-  const rest = lines.slice(start)
-  const end = sharedLineCount(rest.toReversed(), told.toReversed())
-  const own = end < MIN_REPLACED_LINES ? rest : [...rest.slice(0, -end), 'The rest is the same too.']
+  const sharedAtStart = sharedLineCount(lines, told)
+  if (sharedAtStart < MIN_REPLACED_LINES) return lines
+  const rest = lines.slice(sharedAtStart)
+  const sharedAtEnd = sharedLineCount(rest.toReversed(), told.toReversed())
+  const own = sharedAtEnd < MIN_REPLACED_LINES ? rest : [...rest.slice(0, -sharedAtEnd), 'The rest is the same too.']
   return [`The run ${rest.length > 0 ? 'starts' : 'is the same'} as for ${placeText(place)}.`, ...own]
 }
 

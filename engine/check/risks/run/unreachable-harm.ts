@@ -1,31 +1,36 @@
-/** Decides whether an experiment could have harmed a workload. Only then has a workload without harm survived it. */
+/**
+ * Decides whether an experiment of `kubefold risks` would have noticed harm to a workload.
+ *
+ * Suppose that a DNS server has a Service for UDP, and that a drain causes no failed request. That proves nothing, because no simulated
+ * client uses UDP. So the report says "not tested" for that workload and that operation, and not that the workload has survived.
+ */
 import type { Service } from '../../../api/types.generated.ts'
 import { isForMetrics } from '../../deploy/monitor/routes.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 
+/** The ways in which an experiment observes one workload. */
 export interface Reach {
-  /** Those that select its Pods. */
+  /** The Services that select its Pods. */
   readonly services: readonly Service[]
-  /** The monitor connects to one of them. It cannot do so to a headless Service, or over UDP. */
+  /** The availability monitor opens connections to one of those Services. It cannot do so to a headless Service, or over UDP. */
   readonly isMonitored: boolean
-  /** The model has a source of traffic for it, or a call to it. */
+  /** Simulated traffic reaches it, directly or through a call of another workload. */
   readonly getsRequests: boolean
-  /** One selects its Pods. The monitor's connections ignore it. */
+  /** A NetworkPolicy selects its Pods. The monitor's connections ignore policies, so they do not show that a real client gets through. */
   readonly hasNetworkPolicy: boolean
 }
 
 const TRAFFIC_POLICIES = ['internalTrafficPolicy', 'externalTrafficPolicy'] as const
 
-/** As opposed to a Service for metrics or for the discovery of peers. */
+/** Whether a Service is meant for clients, and not only for metrics or for the discovery of peers. */
 const hasClients = ({ metadata, spec }: Service): boolean =>
   !spec?.publishNotReadyAddresses && (spec?.ports ?? []).some(({ name = '' }) => !isForMetrics(metadata.name, name))
 
 /**
- * A clause, or undefined if the harm of the operation would have shown. The harm cannot show if the load is assumed, if
- * a Service has the traffic policy `Local`, or if no simulated request reaches a workload whose Service is headless,
- * uses UDP or lies behind a NetworkPolicy. The cell is then "not tested", but that does not make `--fail-on`
- * inconclusive. In contrast, the result is inconclusive if a workload ran only because kubefold made up an object that
- * it lacks, since its manifests then have an error.
+ * Says why the experiment could not have shown harm, as a clause for the report. Undefined if it would have shown.
+ *
+ * A workload that is "not tested" for such a reason does not make `--fail-on` inconclusive. In contrast, the result is inconclusive if a
+ * workload ran only because kubefold made up an object that it lacks, since its manifests then have an error.
  */
 export function whyHarmCouldNotShow(
   { operation, hasStatedLoad }: Pick<Experiment, 'operation' | 'hasStatedLoad'>,

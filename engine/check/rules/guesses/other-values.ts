@@ -37,7 +37,10 @@ const failsUnder =
 
 const isNamespaceTitle = (title: string): boolean => title.startsWith('Namespace ')
 
-/** Objects have other titles in another namespace, so problems are compared by their place. A missing Namespace is reported at its first use. */
+/**
+ * Identifies a problem in a way that is the same in both checks. Objects have other titles in another namespace, so this is normally its
+ * place in the files. A missing Namespace is reported at its first use, which may move, so it is identified by its title.
+ */
 function siteOf(finding: Finding): string {
   const missing = objectNotInInput(finding)
   return missing !== undefined && isNamespaceTitle(missing) ? missing : placeText(finding.place)
@@ -62,7 +65,11 @@ function problemSites({ findings, assumptions }: Outcome, config: Config): Reado
   ])
 }
 
-/** The errors that the other outcome lacks. There are none if it has a problem of its own. */
+/**
+ * The errors that go away with the other values. There are none if those values cause a new problem, since they are then wrong too.
+ * @param outcome The result with kubefold's own choices.
+ * @param other The result with the values of `choice`.
+ */
 function curedErrors(
   outcome: Outcome,
   other: Outcome,
@@ -71,7 +78,8 @@ function curedErrors(
 ): readonly Finding[] {
   const known = new Set([...problemSites(outcome, config), ...outcome.findings.map(siteOf)])
   const remaining = problemSites(other, config)
-  if ([...remaining].some((site) => !known.has(site))) return []
+  const hasNewProblem = [...remaining].some((site) => !known.has(site))
+  if (hasNewProblem) return []
   const cured = outcome.findings.filter((finding) => !remaining.has(siteOf(finding)))
   const errors = cured.filter(failsUnder(config))
   // A reference that finds its target in the other namespace is a sign that the objects belong there.
@@ -113,7 +121,8 @@ export function doubtsByOtherValues(
   }
   const [best] = trials.toSorted((one, other) => other.cured.length - one.cured.length)
   if (!best) return new Map()
-  // An error is asked only about the values that it needs.
+  // The best choice may change both the namespace and the release name, while one of its errors goes away with the namespace alone. That
+  // error gets only the doubt about the namespace. The smallest choices were tried first, so the first one that cures it is taken.
   const partsOfBest = trials.filter(({ choice }) => choice.every((value) => best.choice.includes(value)))
   const doubtsOf = (error: Finding): readonly Doubt[] =>
     partsOfBest

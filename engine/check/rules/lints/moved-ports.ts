@@ -1,6 +1,14 @@
 /**
- * With `--base`, finds a port that has moved at one end only. A probe or a Service is one end, and the program that listens is the other.
- * The same image with the same settings listens where it did in the base.
+ * With `--base`, finds a change that moves a port at only one end of a connection. One end is a probe or a Service, and the other is the
+ * program that listens.
+ *
+ * kubefold cannot see which port an image listens on. But if the base worked, the same image with the same settings still listens where
+ * it did. So two changes are errors:
+ * - A probe or a `targetPort` moves from 8080 to 8081, and nothing else changes.
+ * - A setting such as `PORT` moves from 8080 to 8081, and the probe or the `targetPort` stays behind.
+ *
+ * A port may move together with the image, an argument, a variable, a ConfigMap or a Secret. Declaring the new port under `ports` says
+ * that the program already listens there.
  */
 
 import { containersOf } from '../../../api/pod-template.ts'
@@ -100,36 +108,36 @@ const LISTEN_SETTING =
 const listeningPorts = ({ settings }: PortFacts): readonly number[] =>
   [...settings.matchAll(LISTEN_SETTING)].map(([, port]) => Number(port))
 
+/** The probe or the Service still uses `port`, but a setting now tells the program to listen on another one. */
+function programMovedAlone({ before, after }: Revisions, subject: string, port: number): LintProblem | undefined {
+  const newPort = listeningPorts(after).find((one) => !isMentioned(before, one))
+  const hasLeftPort = listeningPorts(before).includes(port) && !isInSettings(after, port)
+  if (!newPort || !hasLeftPort) return undefined
+  return {
+    impact: 'error',
+    message: `${subject} port ${port}, but the change tells the same image to listen on port ${newPort} instead`,
+    fix: `Use port ${newPort} here too, or set the program's port back to ${port}.`,
+  }
+}
+
 /**
- * Either direction is an error: a probe or `targetPort` moves to a port that no container declares, or a setting such
- * as `PORT` moves and they stay behind. A port may move together with the image, an argument, a variable, a ConfigMap
- * or a Secret. Declaring the new port under `ports` says that the program already listens there.
- *
  * @param subject Starts the message, and is followed by a port.
+ * @param former The port of the probe or the Service in the base, as a number or a name.
+ * @param current Its port after the change.
  */
-function oneSidedMove(
-  { before, after }: Revisions,
-  subject: string,
-  former: Port,
-  current: Port,
-): LintProblem | undefined {
+function oneSidedMove(revisions: Revisions, subject: string, former: Port, current: Port): LintProblem | undefined {
+  const { before, after } = revisions
   const from = typeof former === 'number' ? former : declaredNumber(before, former)
   const to = typeof current === 'number' ? current : declaredNumber(after, current)
   if (from === undefined || to === undefined) return undefined
-  if (from === to) {
-    const moved = listeningPorts(after).find((port) => !isMentioned(before, port))
-    if (!moved || !listeningPorts(before).includes(from) || isInSettings(after, from)) return undefined
-    return {
-      impact: 'error',
-      message: `${subject} port ${from}, but the change tells the same image to listen on port ${moved} instead`,
-      fix: `Use port ${moved} here too, or set the program's port back to ${from}.`,
-    }
-  }
+  if (from === to) return programMovedAlone(revisions, subject, from)
+  // The probe or the Service has moved. That is right if the program may have moved too, or if it listens on both ports.
+  if (before.settings !== after.settings) return undefined
   // A name that stays while its number changes is no new declaration.
-  const isDeclared = current !== former && declaredNumber(after, current) !== undefined
+  const isNewPortDeclared = current !== former && declaredNumber(after, current) !== undefined
   // A change that leaves no trace of the old port, or that moves to a port which the base knows, may repair the base.
   const mayBeRepair = !isMentioned(after, from) || isMentioned(before, to)
-  if (before.settings !== after.settings || isDeclared || mayBeRepair) return undefined
+  if (isNewPortDeclared || mayBeRepair) return undefined
   return {
     impact: 'error',
     message: `${subject} port ${to} instead of ${from}, but the image and its settings have not changed`,

@@ -1,6 +1,13 @@
 /**
- * Asks the diagnosis what is wrong in the simulated cluster, as `why` does. A root cause is added to the finding that already reports it,
- * or else may become a finding of its own.
+ * Asks the diagnosis what is wrong in the simulated cluster, as `kubefold why` does, and merges its answers with the findings of the
+ * rules.
+ *
+ * The rules and the diagnosis often see the same fault. If the selector of a Service matches no Pod, `no-endpoints` has already reported
+ * that, so the diagnosis only adds its root cause to that finding. If no rule has seen a fault, as when a client's password differs from
+ * that of its database, it becomes a finding of the rule `not-working`. That happens only if kubefold knows enough to be sure: a password
+ * that it has made up proves nothing.
+ *
+ * Each answer of the diagnosis is a chain, which leads from the symptom to the root cause.
  */
 
 import type { Reporting } from '../../../diagnosis/causes/definition.ts'
@@ -75,6 +82,7 @@ function withRoot(finding: Finding, chain: Chain, { addsDetail, replacesFixOf }:
   }
 }
 
+/** Whether the simulation has the real facts on which a cause depends, and not ones that kubefold has made up or may have missed. */
 function isKnown(needed: Reporting['needs'], namespace: string, deployed: DeployedCluster, options: Options): boolean {
   const { setup, hasInferredNodes, rejected, unvalidated } = deployed
   switch (needed) {
@@ -113,6 +121,7 @@ function absentEndpointsCause(chain: Chain, { setup }: DeployedCluster, options:
   return { ...diagnosedBy(chain), absent: { title: targetTitle(target), isAssumedToExist: verdict === 'warning' } }
 }
 
+/** The finding of `not-working` for a fault that no rule has reported. There is none if the user has turned off a lint for that fault. */
 function ownFinding(
   chain: Chain,
   { rules, needs }: Reporting,
