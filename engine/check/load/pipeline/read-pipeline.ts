@@ -71,11 +71,12 @@ function filesToRead(
     return { path, type: found.type, text: textAt(repository, path) }
   })
   const direct = new Set(all.filter(isWanted))
-  const callOf = ({ path, type }: PipelineFile): string => {
-    if (type === 'make') return path.endsWith('.mk') ? 'include ' : 'make '
-    return baseName(/\/action\.ya?ml$/.test(path) ? parentOf(path) : path)
+  const callsOf = ({ path, type }: PipelineFile): readonly string[] => {
+    // A fragment such as `deploy.mk` is included by a Makefile, or named by `make -f`.
+    if (type === 'make') return path.endsWith('.mk') ? ['include ', baseName(path)] : ['make ']
+    return [baseName(/\/action\.ya?ml$/.test(path) ? parentOf(path) : path)]
   }
-  const calls = unique([...direct].filter(({ type }) => /^(?:shell|make|ci)$/.test(type)).map(callOf)).slice(
+  const calls = unique([...direct].filter(({ type }) => /^(?:shell|make|ci)$/.test(type)).flatMap(callsOf)).slice(
     0,
     MAX_CALLED_NAMES,
   )
