@@ -85,10 +85,11 @@ function asProvided(manifest: Manifest, snapshot: ClusterSnapshot): Manifest {
   const hasClass = liveObjectsOf(snapshot).some(
     (one) => kindOf(one) === 'StorageClass' && nameOf(one) === jsonAtPath(spec, 'storageClassName'),
   )
-  return withObject(manifest, {
-    ...object,
-    spec: hasClass || lacksStorage(manifest, snapshot) ? spec : withoutKey(spec, 'storageClassName'),
-  })
+  // The manifest has lost the name of a provisioned volume by now, so only the live claim shows whether it is bound.
+  const live = sameObjectFinder(liveObjectsOf(snapshot))(manifest)
+  const isBound = Boolean(jsonAtPath(live?.object, 'spec', 'volumeName'))
+  const keepsClass = hasClass || (!isBound && lacksStorage(manifest, snapshot))
+  return withObject(manifest, { ...object, spec: keepsClass ? spec : withoutKey(spec, 'storageClassName') })
 }
 
 /** The Pods of others count only with their requests, and the other kinds are installed separately or not at all. */
