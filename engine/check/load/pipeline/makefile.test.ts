@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { pipelineOf, summaryOf } from './fixtures.ts'
+import { makeFolderOf } from './makefile.ts'
+import { MAY_BE_MEANT_TO_FAIL, ON_UNKNOWN_BRANCH } from './reading.ts'
 
 test.each([
   ['a:\n\t@-kubectl apply \\\n\t  -f k8s # comment', 'k8s'],
@@ -78,3 +80,76 @@ test('a prerequisite that always inherits a variable is also read with its own v
     ['overlays/prod', true],
   ])
 })
+
+const APPLY_IN = 'a:\n\tkubectl apply -f k8s -n $(NS)'
+
+test.each([
+  ['a later assignment replaces an earlier one', `NS = one\nNS = two\n${APPLY_IN}`, 'k8s -n two'],
+  ['?= leaves an earlier value alone', `NS = one\nNS ?= two\n${APPLY_IN}`, 'k8s -n one'],
+  ['!= takes the output of a command', `NS != echo shop\n${APPLY_IN}`, 'k8s -n shop'],
+  ['a conditional with another value makes it unknown', `NS = one\nifdef CI\nNS = two\nendif\n${APPLY_IN}`, 'k8s'],
+  ['a conditional with the same value keeps it', `NS = one\nifdef CI\nNS = one\nendif\n${APPLY_IN}`, 'k8s -n one'],
+  ['a conditional ends at endif', `NS = one\nifdef CI\nX = 1\nendif\nNS = two\n${APPLY_IN}`, 'k8s -n two'],
+  ['+= starts a variable that has no value', `NS += shop\n${APPLY_IN}`, 'k8s -n shop'],
+  ['export and override are no part of the name', `export override NS := shop\n${APPLY_IN}`, 'k8s -n shop'],
+])('variables: %s', (_name, Makefile, expected) => expect(summaryOf({ Makefile })).toBe(expected))
+
+test.each([
+  ['$@ is the target', 'k8s:\n\tkubectl apply -f $@', 'k8s'],
+  ['$< is the first prerequisite', 'a: k8s/web.yaml k8s/db.yaml\n\tkubectl apply -f $<', 'k8s/web.yaml'],
+  ['$* is what % matches', 'all: to-dev-now\nto-%-now:\n\tkubectl apply -f k8s -n $*', 'k8s -n dev'],
+  ['each line has its own shell', 'a:\n\tNS=shop\n\tkubectl apply -f k8s -n $$NS', 'k8s'],
+  ['.ONESHELL keeps one shell', '.ONESHELL:\na:\n\tNS=shop\n\tkubectl apply -f k8s -n $$NS', 'k8s -n shop'],
+  ['a blank line does not end a recipe', 'a:\n\techo\n\n\tkubectl apply -f k8s', 'k8s'],
+  ['an assignment ends a recipe', 'a:\n\techo\nX = 1\n\tkubectl apply -f k8s', ''],
+  ['a define that nothing calls is not run', 'define b\nc:\n\tkubectl apply -f k8s\nendef\na:\n\techo', ''],
+  ['targets in a cycle are still read', 'a: b\n\tkubectl apply -f k8s\nb: a', 'k8s'],
+])('recipes: %s', (_name, Makefile, expected) => expect(summaryOf({ Makefile })).toBe(expected))
+
+const doubtsOf = (contents: Readonly<Record<string, string>>): readonly string[] =>
+  pipelineOf(contents).commands.flatMap(({ doubts = [] }) => doubts.map(({ reason }) => reason))
+
+test.each([
+  ['a:\n\tkubectl apply -f k8s', []],
+  ['a:\n\t@-kubectl apply -f k8s', [MAY_BE_MEANT_TO_FAIL]],
+  ['a:\nifdef CI\n\tkubectl apply -f k8s\nendif', [ON_UNKNOWN_BRANCH]],
+  ['a:\nifeq ($(CI),1)\n\techo\nelse\n\tkubectl apply -f k8s\nendif', [ON_UNKNOWN_BRANCH]],
+  ['a:\nifdef CI\n\techo\nendif\n\tkubectl apply -f k8s', []],
+])('the doubts of %j', (Makefile, expected) => expect(doubtsOf({ Makefile })).toEqual(expected))
+
+test.each([
+  ['make a NS=shop', 'NS = own', 'shop'],
+  ['NS=shop make a', 'NS ?= own', 'shop'],
+  ['NS=shop make a', '', 'shop'],
+  ['NS=shop make a', 'NS = own', 'own'],
+])('with `%s` and %j in the Makefile, the namespace is %s', (command, assignment, expected) => {
+  const { commands } = pipelineOf({ 'deploy.sh': command, Makefile: `${assignment}\n${APPLY_IN}` })
+  const namespaces = commands.map(({ namespace }) => namespace)
+  expect(namespaces).toContain(expected)
+  if (expected === 'own') expect(namespaces).not.toContain('shop')
+})
+
+test.each([
+  ['make -C ops a NS=shop', 'ops/Makefile', '../k8s'],
+  ['make -f deploy.mk a NS=shop', 'deploy.mk', 'k8s'],
+  ['make a NS=shop', 'GNUmakefile', 'k8s'],
+])('`%s` reads %s', (command, file, path) =>
+  expect(summaryOf({ 'deploy.sh': command, [file]: `a:\n\tkubectl apply -f ${path} -n $(NS)` })).toContain(
+    'k8s -n shop',
+  ),
+)
+
+test.each([
+  ['make greet', false],
+  ['make', true],
+  ['make greet other', true],
+  ['make -C nowhere greet', true],
+])('whether `%s` puts a later command in doubt', (command, expected) => {
+  const doubts = doubtsOf({ 'deploy.sh': `${command}\nkubectl apply -f k8s`, Makefile: 'greet:\n\techo hello' })
+  expect(doubts.length > 0).toBe(expected)
+})
+
+test.each([
+  ['/repo/make/deploy.mk', '/repo'],
+  ['/repo/ops/Makefile', '/repo/ops'],
+])('the recipes of %s run in %s', (file, expected) => expect(makeFolderOf(file)).toBe(expected))

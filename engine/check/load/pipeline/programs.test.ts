@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest'
+import { pipelineOf, summaryOf } from './fixtures.ts'
+
+test.each([
+  ['cat k8s/web.yaml | tee /tmp/a.yaml\nkubectl apply -f /tmp/a.yaml', 'k8s/web.yaml'],
+  ['cp k8s/web.yaml /tmp/a.yaml\nkubectl apply -f /tmp/a.yaml', 'k8s/web.yaml'],
+  ['cp k8s/web.yaml /tmp/out\nkubectl apply -f /tmp/out/web.yaml', 'k8s/web.yaml'],
+  ['cp -r k8s /tmp/out\nkubectl apply -f /tmp/out', 'k8s'],
+  ['cp -r k8s /tmp/out/\nkubectl apply -f /tmp/out/k8s', 'k8s'],
+  ['cp -r k8s/. /tmp/out\nkubectl apply -f /tmp/out', 'k8s'],
+  ['sed s/a/b/ k8s/web.yaml | kubectl apply -f -', 'k8s/web.yaml edited'],
+  ['sed -e s/a/b/ k8s/web.yaml | kubectl apply -f -', 'k8s/web.yaml edited'],
+  ['yq e .a=1 k8s/web.yaml | kubectl apply -f -', 'k8s/web.yaml edited'],
+  ['j2 k8s/web.yaml | kubectl apply -f -', 'k8s/web.yaml edited'],
+  ["REGION=eu; TAG=1\nenvsubst '$TAG' < k8s/web.yaml | kubectl apply -f -", 'k8s/web.yaml $TAG=1 edited'],
+  [
+    'REGION=eu; OTHER=1\nenvsubst -i k8s/web.yaml -o /tmp/a.yaml\nkubectl apply -f /tmp/a.yaml',
+    'k8s/web.yaml $REGION=eu edited',
+  ],
+  ['find k8s -name "w*.yaml" -exec kubectl apply -f {} +', 'k8s/web.yaml'],
+  ['find k8s -maxdepth 1 -name "w*.yaml" | xargs -n 1 kubectl apply -f', 'k8s/web.yaml'],
+  ['ls k8s/w* | xargs -I % kubectl apply -f % -n shop', 'k8s/web.yaml -n shop'],
+  ['find k8s -name "w*.yaml" | while read f; do kubectl apply -f $f; done', 'k8s/web.yaml'],
+  ['cd charts\nkubectl apply -f $(git rev-parse --show-toplevel)/k8s', 'k8s'],
+  ['pushd overlays/dev\nkubectl apply -k .\npopd\nkubectl apply -k overlays/prod', 'overlays/dev; overlays/prod'],
+  ['cd overlays/dev\ncd ../prod\ncd -\nkubectl apply -k .', 'overlays/dev'],
+  ['sudo -E timeout 60 kubectl apply -f k8s', 'k8s'],
+  ["env NS=shop sh -c 'kubectl apply -f k8s -n $NS'", 'k8s -n shop'],
+  ['eval "kubectl apply -f k8s"', 'k8s'],
+  ['echo "kubectl apply -f k8s" | bash', 'k8s'],
+  ['ssh host "kubectl apply -f k8s"', 'k8s'],
+  ['minikube kubectl -- apply -f k8s', 'k8s'],
+  ['log_info kubectl apply -f k8s', ''],
+  ['kapp deploy -a web -f k8s', 'k8s -R'],
+  ['kapp delete -a web -f k8s', ''],
+  ['gke-deploy run -f k8s -n shop', 'k8s -n shop -R'],
+])('%j', (script, expected) => expect(summaryOf({ 'deploy.sh': script })).toBe(expected))
+
+test.each([
+  ['git status', false],
+  ['git checkout main', true],
+  ['git clone https://example.com/a.git /tmp/a', false],
+  ['git clone https://example.com/a.git k8s', true],
+  ['rm k8s/db.yaml', true],
+  ['rm /tmp/db.yaml', false],
+  ['mv k8s/db.yaml /tmp', true],
+  ['sed -i s/a/b/ k8s/web.yaml', true],
+  ['sed s/a/b/ k8s/web.yaml', false],
+  ['perl render.pl', true],
+  ['curl https://example.com/web.yaml', false],
+  ['curl -o k8s/web.yaml https://example.com/a', true],
+  ['(cd k8s && curl -O https://example.com/web.yaml)', true],
+  ['(cd k8s && wget https://example.com/web.yaml)', true],
+  ['(cd k8s && wget -O - https://example.com/web.yaml)', false],
+  ['find k8s -name "*.yaml"', false],
+  ['find k8s -name "db*" -delete', true],
+  ['bash missing.sh', true],
+  ['curl https://example.com/install | bash', true],
+  ['source .env', false],
+  ['source missing.sh', true],
+  ['set -e', false],
+  ['set +e', true],
+])('whether `%s` puts a later command in doubt', (line, expected) => {
+  const { commands } = pipelineOf({ 'deploy.sh': `${line}\nkubectl apply -f k8s` })
+  expect(commands.some(({ doubts }) => doubts !== undefined)).toBe(expected)
+})
