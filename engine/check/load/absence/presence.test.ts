@@ -104,3 +104,6 @@ test('a finding cites only the evidence that lacks the object', () => {
   expect(proofOfAbsence({ ...live({}), ...SELF_CONTAINED }, SECRET)).toEqual({ isSelfContained: true })
   expect(proofOfAbsence(SELF_CONTAINED, CLASS, 'broken')).toEqual({ change: 'broken' })
 })
+
+test('self-contained files say what the cluster has', () =>
+  expect(knownPresenceIn({ config: { ...DEFAULT_CONFIG, isSelfContained: true }, existing: [] }).isClosed).toBe(true))

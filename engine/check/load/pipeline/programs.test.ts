@@ -33,6 +33,8 @@ test.each([
   ['log_info kubectl apply -f k8s', ''],
   ['kapp deploy -a web -f k8s', 'k8s -R'],
   ['kapp delete -a web -f k8s', ''],
+  ['gke-deploy run -i web', ''],
+  ['TOKEN_FILE=k8s/web.yaml\nkubectl apply -f $TOKEN_FILE', 'k8s/web.yaml'],
   ['gke-deploy run -f k8s -n shop', 'k8s -n shop -R'],
 ])('%j', (script, expected) => expect(summaryOf({ 'deploy.sh': script })).toBe(expected))
 

@@ -23,6 +23,7 @@ test.each([
   [{ apiVersion: 'kubefold/v2' }, 'a newer kubefold wrote it'],
   [{ format: 1000 }, 'a newer kubefold wrote it'],
   [{ format: '1000' }, 'the field "format" is not valid'],
+  [{ objects: [{}] }, 'the field "objects[0]" is not valid'],
   [{ nodes: [1] }, 'the field "nodes[0]" is not valid'],
 ])('a file with %j is refused', (fields, message) => expect(() => loadWith(fields)).toThrow(message))
 

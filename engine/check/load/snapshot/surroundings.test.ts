@@ -121,3 +121,8 @@ test('the usage of a quota leaves out what the simulation creates itself', () =>
   expect(usageIf(['shop'])).toEqual({ 'ResourceQuota shop/limits': { services: '2', pods: '4' } })
   expect(usageIf([])).toEqual({ 'ResourceQuota shop/limits': { services: '2' } })
 })
+
+test('the nodes are a guess if an autoscaler may add more', () => {
+  const { guesses } = inCluster({ nodes: [NODE], nodeAutoscaler: 'Karpenter' }, [[READER]])
+  expect(guesses).toMatchObject([{ assumption: { message: expect.stringContaining('Karpenter') } }])
+})

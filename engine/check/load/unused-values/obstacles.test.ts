@@ -21,6 +21,13 @@ const under = (condition: string, path = 'size'): string => `{{ if ${condition} 
 test.each([
   ['is printed', 'a: {{ .Values.size }}', 'size: 1', '', undefined],
   ['needs an empty value', under('.Values.host'), 'size: 1', 'host: ""', 'needs-other-value'],
+  [
+    'is behind two conditions',
+    `{{ if .Values.ip }}\n${under('.Values.host')}\n{{ end }}`,
+    'size: 1',
+    'host: "", ip: ""',
+    undefined,
+  ],
   ['needs a value that is set', under('.Values.host'), 'size: 1', 'host: a', undefined],
   ['needs a value that the user has emptied', under('.Values.host'), 'size: 1, host: ""', 'host: a', undefined],
   [
