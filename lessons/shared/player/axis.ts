@@ -4,7 +4,7 @@
  * The stretch between two knots then gets a width that grows only with the logarithm of its length, and time is linear within it:
  *
  *     knot        0s     5m     5m0.2s    10m
- *     position    6      45     57        96       in percent of the chart's width
+ *     position    6      46     56        96       in percent of the chart's width
  *
  * Several frames can have the same simulated time, and each still needs a position. So the axis works with instants. The instant of a
  * frame is its time, plus a microsecond for each earlier frame with that time.

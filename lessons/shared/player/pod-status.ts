@@ -17,7 +17,7 @@ import { type PodOnNode, UNSCHEDULED } from './pod-slots.ts'
 
 type Problem = keyof DrawingStrings['remarks']
 
-export interface DrawnStatus {
+interface DrawnStatus {
   readonly text: string
   readonly tone: Tone
   /** What the API server says about the Pod is no longer true. */
