@@ -12,7 +12,7 @@ import { manifestChains } from './manifests/manifest.ts'
 import type { Chain, Inquiry } from './model/chain.ts'
 import type { Subject } from './model/subject.ts'
 import { objectChains } from './objects.ts'
-import { soundChains } from './observed/sound-chains.ts'
+import { diagnoseWithFallback } from './observed/fallback.ts'
 import { rbacChains } from './refusals/rbac.ts'
 import { refusalChains } from './refusals/refusal.ts'
 import { requestChains } from './requests/request.ts'
@@ -59,7 +59,7 @@ export function inquiryInto(world: World, subject: Subject, onFollow?: (subject:
         followed.set(key, [])
         onFollow?.(next)
         const chains = (): readonly Chain[] => chainsOf(inquiry, next)
-        followed.set(key, isObserved(world) ? soundChains(world, next, chains) : chains())
+        followed.set(key, isObserved(world) ? diagnoseWithFallback(world, next, chains) : chains())
       }
       return followed.get(key)!
     },

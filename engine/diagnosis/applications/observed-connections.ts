@@ -1,4 +1,13 @@
-/** Follows a connection that has failed in a real container to the Services of the cluster. No packet is traced. */
+/**
+ * Explains why a container of a real cluster cannot connect to another one, from the cluster's objects alone. No packet is sent or traced.
+ *
+ * Suppose that the log says `dial tcp: lookup postgress on 10.96.0.10:53: no such host`. No Service has that name, so the cause lies in the
+ * variable that contains it. If the Service exists, a failed lookup leads to the Pod's DNS policy and the cluster's DNS server. A failed
+ * connection leads to the Service's ports and endpoints, and after a timeout to the NetworkPolicies.
+ *
+ * The address comes from one of three places: the log (`loggedConnectionChains`), the command of a container that waits in a loop
+ * (`awaitedConnectionChains`), or any setting (`configuredConnectionChains`).
+ */
 
 import type { Service } from '../../api/types.generated.ts'
 import { isAddress } from '../../cluster/network.ts'
@@ -74,6 +83,7 @@ function serviceAt({ world, pod }: ContainerInPod, host: string): Service | unde
   )
 }
 
+/** Why a Service has no ready Pod. None if it has one. */
 function backendChains(inquiry: Inquiry, { world, pod }: ContainerInPod, service: Service): readonly Chain[] {
   if (service.spec.type === 'ExternalName' || readyPodsOf(world, service).length > 0) return []
   // The Pod's own Service lacks endpoints because of this failure, and not the other way round.
@@ -83,7 +93,10 @@ function backendChains(inquiry: Inquiry, { world, pod }: ContainerInPod, service
   )
 }
 
-/** A network plugin need not enforce policies, so this alone shows no failure. */
+/**
+ * The NetworkPolicies that deny the connection. A network plugin need not enforce policies, so this is asked only after a failure that they
+ * could explain, or for a possible cause.
+ */
 function policyChains(
   { world, pod: source }: ContainerInPod,
   service: Service,
@@ -127,6 +140,7 @@ function serviceChains(
   return orElse(backendChains(inquiry, subject, service), () => undeclaredPortChains(subject.world, service, dialed))
 }
 
+/** Why the connection to `host` has failed. The `line` of the log tells whether the lookup failed, or the connection was refused or timed out. */
 function causesAt(
   inquiry: Inquiry,
   subject: ContainerInPod,
@@ -138,6 +152,7 @@ function causesAt(
     const link = /refused/i.test(line) && localhostCause(subject, port, placeOfHost(subject, 'localhost'))
     return link ? [[link]] : []
   }
+  // A name such as `api.example` may be outside the cluster, so its absence means nothing, and the Services need not have been read.
   const isKnownForm = isAddress(host) || isClusterName(subject, host)
   const service = serviceAt(isKnownForm ? subject : { ...subject, world: lenientWorld(subject.world) }, host)
   const isUnresolved = !isAddress(host) && LOOKUP_FAILURE.test(line)

@@ -1,4 +1,12 @@
-/** Follows the complaints in the log of a real container, as far as the cluster's objects can confirm them. */
+/**
+ * Finds the cause of a real container's failure in its log.
+ *
+ * The last few error lines are parsed into complaints, such as "a variable is missing" or "a file cannot be written". A complaint becomes a
+ * cause only if the cluster's objects confirm it. For example, `DB_HOST is not set` counts only if the container's `env` and `envFrom` really
+ * give that variable no value.
+ *
+ * A variable `seen` is the container in a world from `lenientWorld`, in which what was not read seems not to exist.
+ */
 
 import { ifRead } from '../../etcd/coverage.ts'
 import { instantOf } from '../../std/time.ts'

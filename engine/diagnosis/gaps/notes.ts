@@ -1,4 +1,7 @@
-/** The settings of an object that have another effect here than its author may expect. A terminal's notes and `why` both tell of them. */
+/**
+ * Notes on the settings of an object that have another effect in kubefold than their author may expect. For example, the label
+ * `istio-injection` adds no sidecar, because kubefold does not model Istio. The course's terminal and `why` both show these notes.
+ */
 
 import { controllerOf, type KubeObject } from '../../api/object.ts'
 import type { PersistentVolume, Pod, Service } from '../../api/types.generated.ts'

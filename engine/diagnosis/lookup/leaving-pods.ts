@@ -1,4 +1,10 @@
-/** The Pods of a real cluster that leave by themselves, and so give back what they hold: room on a node, a share of a quota, or a volume. */
+/**
+ * The Pods of a real cluster that are about to go away without anyone's help: those that are terminating, and the old Pods of a Deployment
+ * whose rollout can go on.
+ *
+ * Such a Pod gives back what it holds, which may be room on a node, a share of a ResourceQuota, or a volume. A new Pod that waits for one of
+ * these is therefore in progress, and not broken.
+ */
 
 import { isDeleting, type KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
@@ -20,18 +26,24 @@ import { timeSince } from './recorded-events.ts'
 /** The time that controllers and the kubelet get to finish a deletion that nothing holds. */
 export const CLEANUP_TIME = seconds(60)
 
-/** The deletionTimestamp of a Pod is the end of its grace period. */
+/** Whether a Pod is terminating and not yet overdue. Its deletionTimestamp is the end of its grace period, and not the time of the deletion. */
 export const isEnding = (world: World, pod: Pod): boolean =>
   isDeleting(pod) && timeSince(world, pod.metadata.deletionTimestamp) < CLEANUP_TIME
 
-/** Those that are terminating in time. None in a simulated world. */
+/** All Pods that are terminating and not yet overdue. None in a simulated world. */
 export const endingPods = memoize((world: World): readonly Pod[] =>
   isObserved(world)
     ? (listObjects(storeOf(lenientWorld(world)), 'pods') as readonly Pod[]).filter((pod) => isEnding(world, pod))
     : [],
 )
 
-/** A rolling update removes an old Pod as soon as it has more available Pods than it must keep. A new Pod that fails has a chain of its own. */
+/**
+ * The old Pods of a Deployment, if its controller will be able to remove one.
+ *
+ * A rolling update removes an old Pod as soon as more Pods are available than it must keep. With 3 replicas and `maxUnavailable: 0`, that
+ * takes a fourth Pod, so the rollout is stuck if only three have a node. A Pod that has a node is assumed to become available, because its
+ * failure would be reported separately.
+ */
 function removablePods(world: World, deployment: Deployment, pods: readonly Pod[]): readonly Pod[] {
   const placed = pods.filter(
     (pod) => !isDeleting(pod) && !isPodTerminal(pod) && conditionOf(pod, 'PodScheduled')?.status !== 'False',
@@ -58,6 +70,7 @@ export function replacedPods(
   return removablePods(world, workload as Deployment, pods)
 }
 
+/** Says that `object` only waits until `holder` has gone and given back what it has `held`. */
 export function awaitsPodLink(object: ObjectReference, holder: Pod, held: 'node' | 'quota' | 'volume'): Link {
   const pod = workloadReference(holder)
   const isTerminating = isDeleting(holder)

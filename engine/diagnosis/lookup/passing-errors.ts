@@ -1,4 +1,10 @@
-/** Tells an error of a real cluster that is expected to pass from one that has lasted. */
+/**
+ * Decides whether an error of a real cluster is still expected to go away by itself.
+ *
+ * A busy node may report `pull QPS exceeded` for a new Pod, and pull the image at the next attempt. That is no problem after 20 seconds, but
+ * it is one after ten minutes. So an error counts as "passing" if it is of a transient kind and began less than three minutes ago. Kubernetes
+ * does not record when an error began, so this file also estimates that.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'

@@ -1,4 +1,7 @@
-/** The course's shop, as far as the diagnosis and the customer's window must agree on it. */
+/**
+ * The course's lessons build a WordPress shop, and show it in a window as a customer would see it. That window and the diagnosis of its errors
+ * share these definitions, so that they agree on whether the shop works.
+ */
 
 import type { Pod } from '../../api/types.generated.ts'
 

@@ -1,4 +1,9 @@
-/** The mistakes in the commands, the scripts and the values of a container that the checker's lints find too. No value leaves this file. */
+/**
+ * Finds mistakes in the commands, the scripts and the values of a container. The checker's lints find the same ones in manifests.
+ *
+ * Examples are a script in a ConfigMap that has Windows line endings or is mounted without permission to execute it, and a value of a Secret
+ * that was encoded in base64 twice. A result names the key or the path, and never contains the value of a Secret.
+ */
 
 import type { FieldPath } from '../../api/pod-template.ts'
 import type { Container } from '../../api/types.generated.ts'
@@ -18,7 +23,7 @@ import { fieldInWorkload } from '../model/pod-owner.ts'
 import { commandLineOf } from '../workloads/pods/exits.ts'
 import { type PodContainer, revealsSecret } from '../workloads/pods/pod-container.ts'
 
-/** Its own, and those of its probes and hooks, each with its field in the container. */
+/** The container's own command and those of its probes and lifecycle hooks, each with its field in the container. */
 function commandsOf(container: Container): readonly (readonly [FieldPath, Command])[] {
   const handlers = [
     ['startupProbe'],
@@ -41,6 +46,7 @@ const mistakeAt = (place: Pick<Link, 'object' | 'field'>, mistake: SettingMistak
   evidence: [],
 })
 
+/** The first mistake in the words of one command, if it has any. */
 function wordMistakes(subject: PodContainer, field: FieldPath, command: Command): readonly Link[] {
   const { world, pod, path, container } = subject
   for (const [mistake, find] of Object.entries(COMMAND_MISTAKES)) {
@@ -61,6 +67,10 @@ const testsForFile = (script: string, path: string): boolean =>
     .slice(0, -1)
     .some((before) => FILE_TEST.test(before))
 
+/**
+ * The mistakes in the scripts that a command runs from a ConfigMap or a Secret: a missing key, Windows line endings, or no permission to
+ * execute.
+ */
 const scriptMistakes = (program: ContainerInPod, command: Command): readonly Link[] =>
   filesRunBy(command, program.container.workingDir).flatMap(({ path, isExecuted }) => {
     const mounted = volumeAt(mountedVolumes(program), path)
@@ -76,6 +86,7 @@ const scriptMistakes = (program: ContainerInPod, command: Command): readonly Lin
     return mistakeAt(fieldInWorkload(program.world, program.pod, ['spec', 'volumes']), 'script-not-executable', path)
   })
 
+/** The values that are still in base64 when the program gets them. */
 function encodedValues(program: ContainerInPod): readonly Link[] {
   const settings = [...variableSettings(program), ...fileSettings(program)]
   const otherTexts = [...commandLineOf(program.container), ...settings.map(({ text }) => text)]

@@ -1,4 +1,9 @@
-/** The mistakes in an Ingress or a Service that the checker's lints find too. They need not make a request fail. */
+/**
+ * Finds mistakes in an Ingress or a Service that need not make a request fail. The checker's lints find the same ones in manifests.
+ *
+ * Examples are a misspelt annotation, which ingress-nginx ignores without a word, two Ingresses with the same host and path, and a Service
+ * that also selects Pods without its target port.
+ */
 
 import { keyOf } from '../../api/object.ts'
 import type { Ingress, IngressClass, Pod, Service } from '../../api/types.generated.ts'
@@ -36,6 +41,7 @@ function isServedByNginx(world: World, ingress: Ingress): boolean {
   return view.get<IngressClass>(CLASSES, servingClassOf(view, ingress) ?? '')?.spec.controller === NGINX_CONTROLLER
 }
 
+/** `written` is the text that is wrong. `other` is what the message compares it with, such as the annotation that was meant. */
 const mistakeAt = (field: readonly string[], mistake: SettingMistake, written: string, other?: string): Link => ({
   cause: { type: 'observed-mistake', mistake, written, other },
   field,
@@ -51,6 +57,7 @@ function nginxMistakes(ingress: Ingress, all: readonly Ingress[]): readonly Link
   const lost = pathsLostInRewrite(ingress)?.paths ?? []
   const target = nginxAnnotation(ingress, 'rewrite-target')
   const hasSubpath = pathsOf(ingress).some(({ path }) => path !== '/')
+  // An ignored annotation may be harmless. An ignored `rewrite-target` is not, if a path needs it and no other annotation sets it.
   return [
     ...annotations
       .filter(({ isHarmless, meant }) => !isHarmless || (meant === REWRITE_TARGET && !target && hasSubpath))
@@ -92,7 +99,10 @@ function isCalledAt(world: World, called: Service, port: number): boolean {
     .some((destination) => destination.port === port && destination.host.split('.')[0] === called.metadata.name)
 }
 
-/** A stand-in may answer on a port on which the real program does not listen. */
+/**
+ * The selected Pods that do not declare the target port. A request to one may succeed in the simulation, because a stand-in may answer on a
+ * port on which the real program does not listen.
+ */
 function podsWithoutPort(world: World, service: Service): readonly Link[] {
   const pods = selectedPods(world, service)
   return (service.spec.ports ?? []).flatMap(({ targetPort: port }) => {

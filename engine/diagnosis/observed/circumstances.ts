@@ -1,4 +1,9 @@
-/** What a failing container of a real cluster has logged, and what its workload does meanwhile. Each may explain the failure. */
+/**
+ * Three possible causes of a real container's failure that lie outside its own settings. `suspects.ts` lists them, without claiming any:
+ * - a line of its log, such as `WARN no quorum`;
+ * - a StatefulSet that does not start the peers for which the container waits;
+ * - an old Pod of its Deployment that still uses the same volume.
+ */
 
 import { controllerOf, isDeleting, type KubeObject } from '../../api/object.ts'
 import type { Deployment, Pod, StatefulSet } from '../../api/types.generated.ts'
@@ -18,7 +23,10 @@ export function loggedLineLinks(subject: PodContainer): readonly Link[] {
   return line ? [podLink(subject.pod, { type: 'observed-log-line', container, line }, evidence)] : []
 }
 
-/** The first Pod of a StatefulSet may wait for the others, which wait for it. */
+/**
+ * With `podManagementPolicy: OrderedReady`, a StatefulSet creates `db-1` only when `db-0` is ready. If `db-0` needs a quorum to become ready,
+ * each waits for the other.
+ */
 export function orderedStartLinks({ pod }: PodContainer, workload: KubeObject): readonly Link[] {
   if (workload.kind !== 'StatefulSet') return []
   const { spec, status } = workload as StatefulSet

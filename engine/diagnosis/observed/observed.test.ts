@@ -9,7 +9,7 @@ import { ask, dumpText, typesOf, worldOfDump } from '../../../tests/diagnosis/du
 import { ago, condition, object } from '../../../tests/diagnosis/observed-objects.ts'
 import { rootOf } from '../model/chain.ts'
 import { answerOf } from '../text/answer.ts'
-import { failureOf, lastWordsOf, podWarningOf } from './own-reports.ts'
+import { anyComplaintOf, failureOf, podWarningOf } from './own-reports.ts'
 
 const CONTAINERS = [{ name: 'web', image: 'web:1', ports: [{ containerPort: 8080 }] }]
 const ONE_AND_A_HALF_CPUS = [{ ...CONTAINERS[0], resources: { requests: { cpu: '1500m' } } }]
@@ -393,11 +393,11 @@ describe('what an object reports about itself', () => {
   )
 
   test('an unhealthy object that says nothing is not quoted', () =>
-    expect(lastWordsOf(worldWith(), custom({}))).toBeUndefined())
+    expect(anyComplaintOf(worldWith(), custom({}))).toBeUndefined())
 
   test('an unhealthy object without Events is quoted from its conditions', () => {
     const one = custom(conditions('Ready', 'False', 1, 'Waiting'))
-    expect(lastWordsOf(worldWith(one), one)).toEqual({ reason: 'Waiting', message: 'see the log' })
+    expect(anyComplaintOf(worldWith(one), one)).toEqual({ reason: 'Waiting', message: 'see the log' })
   })
 
   test('a Warning counts only if it can keep a Pod from running, and the Pod is neither ready nor ending', () => {

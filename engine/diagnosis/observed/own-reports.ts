@@ -1,4 +1,14 @@
-/** What an object of a real cluster says about its own failure, in its status and its Events. */
+/**
+ * Finds what an object of a real cluster says about its own failure, in its status and its Events. `fallback.ts` quotes that when the
+ * diagnosis has no cause of its own.
+ *
+ * An example is a cert-manager Certificate, of which kubefold knows nothing, but whose condition `Ready` has been `False` for an hour, with a
+ * message. The difficulty is that healthy objects say such things too while they start. So there are three functions, for three degrees of
+ * suspicion:
+ * - `failureOf` accepts only what certainly is a failure, and is safe to ask of any object.
+ * - `podWarningOf` also accepts an unusual Warning of a Pod that is not ready.
+ * - `anyComplaintOf` accepts nearly anything, and is for an object that is known to be unhealthy.
+ */
 
 import { isDeleting, type KubeObject, type ResourceName } from '../../api/object.ts'
 import type { Event, Pod } from '../../api/types.generated.ts'
@@ -72,7 +82,7 @@ const FAILING_CONDITIONS: ReadonlyMap<string, string> = new Map([
   ['AbleToScale', 'False'],
 ])
 
-/** These are also the states of something that is starting or ending. */
+/** An object that is starting or ending has these conditions too, so they tell of a failure only when they have lasted. */
 const LATE_CONDITIONS: ReadonlyMap<string, string> = new Map([
   ['Ready', 'False'],
   ['Available', 'False'],
@@ -142,8 +152,8 @@ export function podWarningOf(world: World, pod: Pod): OwnReport | undefined {
   return event && reportOf(event)
 }
 
-/** For an object that is known to be unhealthy: anything that it says. */
-export function lastWordsOf(world: World, object: KubeObject): OwnReport | undefined {
+/** For an object that is known to be unhealthy: its most telling Warning, or else an unmet condition that has a message. */
+export function anyComplaintOf(world: World, object: KubeObject): OwnReport | undefined {
   const source = tellingWarningsOf(world, object)[0] ?? lateConditionsOf(object).find((one) => reportOf(one).message)
   return source === undefined ? undefined : reportOf(source)
 }

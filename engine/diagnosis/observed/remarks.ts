@@ -1,4 +1,9 @@
-/** What is worth knowing about objects of a real cluster, although it is no failure now. */
+/**
+ * Finds the remarks about objects of a real cluster, which `kubefold why` prints under "Not failing now, but worth a look".
+ *
+ * A remark is no problem, and does not change the verdict. Examples are a ready Pod that restarted ten minutes ago, a DaemonSet that matches
+ * no node, and a Service whose target port no Pod declares.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import type { DaemonSet, Ingress, Pod, PodDisruptionBudget, Service, StatefulSet } from '../../api/types.generated.ts'
@@ -23,6 +28,7 @@ import { undeclaredPortChains } from './undeclared-ports.ts'
 /** As long as the Events about a restart last. */
 const RECENT_SECONDS = 3600
 
+/** The restart of a Pod that is ready again, if it happened within the last hour. */
 export function recentRestartChains(world: World, pod: Pod): readonly Chain[] {
   const hasRestarted = statusesOf(pod).some(
     ({ lastState }) => lastState?.terminated && secondsSince(world, lastState.terminated.finishedAt) < RECENT_SECONDS,
@@ -32,6 +38,7 @@ export function recentRestartChains(world: World, pod: Pod): readonly Chain[] {
     : []
 }
 
+/** The states of an object that the catalogue of causes marks as `surprising`. */
 function stateChains(world: World, stored: KubeObject, object: ObjectReference): readonly Chain[] {
   // What is said of a bound claim or of a workload's autoscaler is no surprise, and takes a search of a whole list.
   if (jsonTextAt(stored, 'status', 'phase') === 'Bound') return []
@@ -40,6 +47,7 @@ function stateChains(world: World, stored: KubeObject, object: ObjectReference):
     .map((link) => [link])
 }
 
+/** The faults that the catalogue marks as `deliberate`, because their author may want them, such as a DaemonSet that matches no node. */
 function deliberateFaultChains(world: World, stored: KubeObject, object: ObjectReference): readonly Chain[] {
   const isIdleDaemonSet = object.kind === 'DaemonSet' && (stored as DaemonSet).status?.desiredNumberScheduled === 0
   if (!isIdleDaemonSet && object.kind !== 'PodDisruptionBudget') return []
@@ -48,7 +56,7 @@ function deliberateFaultChains(world: World, stored: KubeObject, object: ObjectR
   )
 }
 
-/** Each Ingress is compared with all others. */
+/** Each Ingress is compared with all others, so a cluster with more than this gets no remarks on them. */
 const MAX_INGRESSES = 300
 
 function routeChains(world: World, stored: KubeObject, object: ObjectReference): readonly Chain[] {

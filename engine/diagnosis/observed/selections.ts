@@ -1,4 +1,11 @@
-/** Remarks on which Pods the Services and PodDisruptionBudgets of a real cluster select. */
+/**
+ * Three remarks on selectors in a real cluster. None is a failure now, but each is likely to be a mistake:
+ * - A StatefulSet's `serviceName` does not name the headless Service that selects its Pods, so the Pods get no DNS names of their own.
+ * - A Service also selects the Pods of another workload, which lack its target port, so some of its requests may fail.
+ * - Two PodDisruptionBudgets select the same Pod, which the Eviction API then refuses to evict.
+ *
+ * A parameter `seen` is a world from `lenientWorld`, in which what was not read seems not to exist.
+ */
 
 import { keyFor } from '../../api/object.ts'
 import type { PodDisruptionBudget, Service, StatefulSet } from '../../api/types.generated.ts'

@@ -1,4 +1,10 @@
-/** The mistakes in the settings of a real container whose failure has no known cause. Each may be that cause, and none is certain to be. */
+/**
+ * Lists the "Possible causes" under a failure of a real container whose cause is not known.
+ *
+ * Suppose that a container exits with code 1, and that its log does not say why. Its variable `DB_HOST` names a Service that does not exist.
+ * That may be the cause, but kubefold cannot know whether the program reads the variable. So the mistake is shown as a suspect, beside the
+ * chain and not in it. `questions/suspects.ts` does the like for a simulated cluster.
+ */
 
 import type { Pod } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
@@ -33,7 +39,10 @@ const SELF_EXPLANATORY_CAUSES: readonly Cause['type'][] = ['container-has-nothin
 export const logMayExplain = (chain: Chain): boolean =>
   isInconclusive(chain) && !SELF_EXPLANATORY_CAUSES.includes(rootOf(chain).cause.type)
 
-/** A chain that ends in the cause `unread` names what a search for a mistake would have needed. */
+/**
+ * The suspects for the container in which `chain` ends. Where a search needed something that was not read, the result has an `unread` chain
+ * that names it.
+ */
 export function suspectsOf(inquiry: Inquiry, chain: Chain): readonly Chain[] {
   const { world } = inquiry
   const { cause } = rootOf(chain)

@@ -1,4 +1,12 @@
-/** Answers a question about an observed world, and says what the answer would still need. */
+/**
+ * Answers `kubefold why` for an observed world, which is one that was read from a real cluster or from a dump of one.
+ *
+ * For `kubefold why deployment/web`, `askedBy` finds the objects that the words name. Without words, `surveyed` takes the workloads, Services
+ * and so on of the namespace. `findingsAbout` then diagnoses them, and sorts the chains into problems, things in progress and remarks. It also
+ * lists what the answer needed but was not read, so that the caller can read more and ask again, or tell the user.
+ *
+ * A parameter `seen` is a world from `lenientWorld`, in which what was not read seems not to exist.
+ */
 
 import { controllerOf, isDeleting, type ResourceName } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
@@ -87,6 +95,10 @@ function askedByName(seen: World, kind: ServedKind | undefined, name: string, na
   return { objects, needed: kind ? [{ resource: resourceOf(kind), ...scope }] : surveyedLists(namespace), notFound }
 }
 
+/**
+ * The words may be `deployment web`, `deployment/web`, a name alone (`web`) or a kind alone (`deployments`). A single word is tried as a name
+ * first. An unknown kind may be a custom one, so the CustomResourceDefinitions are needed then.
+ */
 function askedBy(seen: World, [first = '', second]: readonly string[], namespace: string | undefined): Asked {
   const [kindWord = '', name] = second === undefined ? first.split(/\/(.*)/s) : [first, second]
   const kind = findKind(seen, kindWord)
@@ -126,7 +138,10 @@ function remarksAbout(world: World, subject: Subject, { objects }: Asked): reado
   ]).slice(0, MAX_REMARKS)
 }
 
-/** A quoted report names no field of a workload, so its place is the Pod, and differs between replicas. */
+/**
+ * Keeps one of the chains in which replicas report the same failure. Other causes lie in the workload and are merged already, but a quoted
+ * report lies in each Pod.
+ */
 const withOneReportOfReplicas = (world: World, chains: readonly Chain[]): readonly Chain[] =>
   distinctBy(chains, (chain) => {
     const { cause, object } = rootOf(chain)

@@ -1,4 +1,10 @@
-/** Adds the mistakes that lie on the way of a failure whose root cause says only what fails, or on the way of a request that succeeds. */
+/**
+ * Adds likely mistakes to an answer about a simulated cluster that does not say what to change.
+ *
+ * Suppose that `curl` gets a 404 through an Ingress. The diagnosis may only be able to say that the backend does not serve the path. If that
+ * Ingress has a misspelt `rewrite-target` annotation, the user should hear of it. So the Pods of such an answer, and the Ingresses and
+ * Services on the request's route, are searched for mistakes. If the request succeeds, the mistakes on its route are added as observations.
+ */
 
 import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
 import type { World } from '../../cluster/world.ts'
@@ -15,6 +21,7 @@ import { serviceReference } from '../requests/endpoints.ts'
 import { ingressRouters, routersOfHost } from '../requests/routing.ts'
 import { distinctChains, type Findings, type Topic } from './findings.ts'
 
+/** These say what fails, but not which setting is to blame. */
 const INCONCLUSIVE_CAUSES: readonly Cause['type'][] = [
   'app-config-invalid',
   'container-command-not-found',

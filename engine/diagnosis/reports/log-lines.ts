@@ -14,7 +14,10 @@ export const isFailureLine = (line: string): boolean => FAILURE.test(line)
 export const isMinorLine = (line: string): boolean =>
   /\b(?:debug|info|notice|warn|warning)\b|^[IW]\d{4} /i.test(line.slice(0, 100))
 
-/** @param log Newest first. */
+/**
+ * The latest line that tells of a failure and is no frame of a stack trace, or else the very last line.
+ * @param log Newest first.
+ */
 export const tellingLine = (log: readonly string[]): string | undefined =>
   log.find((line) => FAILURE.test(line) && !STACK_FRAME.test(line)) ?? log[0]
 

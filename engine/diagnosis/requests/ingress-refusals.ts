@@ -1,6 +1,9 @@
 /**
- * Why an Ingress controller refuses a request that one of its rules matches. The diagnosis repeats a request without its
- * body, its password and its source address, so the status that the user got has to confirm most causes.
+ * Why an Ingress controller refuses a request that one of its rules matches: the body is too large (413), the source address is not allowed
+ * (403), or a password is needed (401).
+ *
+ * The diagnosis repeats a request without its body, its password and its source address. So an annotation such as `allowlist-source-range`
+ * alone does not show that it refused the user's request. It is blamed only if the output of the user's command has the matching status.
  *
  * Parses text from: the output of curl and wget.
  */
@@ -19,8 +22,10 @@ import { yamlShows } from './chains.ts'
 
 const SOURCE_RANGES = ['allowlist-source-range', 'whitelist-source-range', 'denylist-source-range'] as const
 
+/** A cause, and the annotation in which it lies. */
 type Refusal = readonly [Cause, SettingName]
 
+/** @param got Whether the user's command printed this status, and the backend is not what sent it. */
 function confirmedRefusal(
   { ingress, settings }: AppliedIngress,
   request: HttpRequest,

@@ -1,4 +1,9 @@
-/** Why the window that shows the course's shop to a customer does not get the shop's page from Service `web`. */
+/**
+ * Why the course's shop does not appear in the window that shows it to a customer. That window requests `http://web/`, and expects WordPress.
+ *
+ * The causes are tried in the order of the request: the Service `web` has no cluster IP, the customer's request fails, the request fails from
+ * the node at which it enters the cluster, or a Pod answers that does not run WordPress.
+ */
 
 import type { Service } from '../../api/types.generated.ts'
 import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
@@ -20,7 +25,7 @@ const SHOP_URL = 'http://web/'
 
 const isDenied = (chain: Chain): boolean => chain[0]!.cause.type === 'policy-blocks-connection'
 
-/** No command can show a Pod that does not exist. */
+/** Drops the evidence about the customer's Pod. That Pod is imaginary, so no command could show it. */
 const withoutCustomerEvidence = (chain: Chain): Chain =>
   chain.map((link) => ({
     ...link,

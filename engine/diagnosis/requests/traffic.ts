@@ -1,4 +1,10 @@
-/** Why the requests of the running traffic fail at this moment. */
+/**
+ * Why some of the requests that the `traffic` command generates fail at this moment.
+ *
+ * Traffic is simulated as rates, and not as single requests. So for each source that has failures, one request is traced, which finds causes
+ * such as a Service without endpoints. The causes that appear only under load, such as an overloaded server, are taken from the traffic's own
+ * record.
+ */
 
 import { callersMatching } from '../../cluster/traffic/graph/arrivals.ts'
 import { destinationOfUrl } from '../../cluster/traffic/graph/destination.ts'
@@ -40,7 +46,7 @@ function singleRequestChains(inquiry: Inquiry, { url, from }: TrafficSource): re
     : whyFailsAtEntry(inquiry, url)
 }
 
-/** A single request does not show these. */
+/** The limit of a server that the load exceeds. A single request would not show it. */
 function loadChains({ reason, subject }: TrafficCause): readonly Chain[] {
   const limit = SERVER_LIMITS.find((one) => one === reason)
   return limit

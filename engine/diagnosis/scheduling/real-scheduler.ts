@@ -1,4 +1,10 @@
-/** Holds the diagnosis of a Pod without a node to what a real cluster's scheduler has said. That scheduler may have other plugins and more Pods. */
+/**
+ * Compares the diagnosis of a Pending Pod with what the scheduler of a real cluster has said about it.
+ *
+ * kubefold explains a Pending Pod by running its own copy of the scheduler's filters. The real scheduler may have other plugins, and may see
+ * Pods that were not read. If it says `Insufficient memory` and kubefold finds only a taint, then kubefold's explanation is incomplete, and
+ * must not be given. The real scheduler may also have said nothing yet, because the Pod is new or because no scheduler runs.
+ */
 
 import type { Pod } from '../../api/types.generated.ts'
 import type { SchedulingExplanation } from '../../cluster/scheduling-explanation.ts'
@@ -28,17 +34,20 @@ const SCALE_UP_REASONS = ['TriggeredScaleUp', 'Nominated']
 
 const SCALE_UP_SECONDS = 600
 
-/** For a Pod that no scheduler has rejected, or for which a node is on its way. Undefined for any other. */
-export function unjudgedPodChains(world: World, pod: Pod): readonly Chain[] | undefined {
+/**
+ * The answer for a Pod that no scheduler has rejected for a lasting reason, or for which an autoscaler is adding a node. Undefined if there is
+ * a rejection to explain.
+ */
+export function chainsWithoutRejection(world: World, pod: Pod): readonly Chain[] | undefined {
   const object = referenceTo('pods', pod)
   const age = secondsSince(world, pod.metadata.creationTimestamp)
   const [scaleUp] = SCALE_UP_REASONS.flatMap((reason) => latestEventOf(world, pod, reason) ?? [])
   if (scaleUp && age < SCALE_UP_SECONDS)
     return [[{ cause: { type: 'awaiting-new-node' }, object, evidence: [eventShows(scaleUp)] }]]
-  const verdict = conditionOf(pod, 'PodScheduled')
-  if (verdict ? isPassingCondition(world, verdict) : age < RESPONSE_SECONDS)
+  const scheduled = conditionOf(pod, 'PodScheduled')
+  if (scheduled ? isPassingCondition(world, scheduled) : age < RESPONSE_SECONDS)
     return [[{ cause: { type: 'awaiting-scheduler' }, object, evidence: [] }]]
-  if (verdict) return undefined
+  if (scheduled) return undefined
   const { schedulerName: scheduler = 'default-scheduler' } = pod.spec
   if (scheduler === 'default-scheduler') return [silentComponent('kube-scheduler')]
   const evidence = [fieldShows(object, '.spec.schedulerName', scheduler)]
@@ -48,15 +57,18 @@ export function unjudgedPodChains(world: World, pod: Pod): readonly Chain[] | un
 
 const shortagesIn = (text: string): readonly string[] => text.match(/Insufficient [\w./-]*\w/g) ?? []
 
-/** Whether kubefold's filters reject every node too, and give each reason that the real scheduler gave. If not, Pods may be missing. */
-export function repeatsVerdict(world: World, pod: Pod, { nodes }: SchedulingExplanation): boolean {
+/**
+ * Whether kubefold's filters reject every node too, and give each reason that the real scheduler gave. If they do not, the Pods of other
+ * namespaces may be what is missing, so this throws unless all Pods were read.
+ */
+export function agreesWithRealScheduler(world: World, pod: Pod, { nodes }: SchedulingExplanation): boolean {
   const { aboutNodes, nodeSymptoms } = parseSchedulerMessage(conditionOf(pod, 'PodScheduled')?.message ?? '')
   const reasons = nodes.flatMap(({ rejection }) => rejection?.reasons ?? [])
   const own = symptomsIn(...reasons)
-  const isRepeated =
+  const agrees =
     nodes.every(({ rejection }) => rejection) &&
     [...nodeSymptoms].every((symptom) => own.has(symptom)) &&
     shortagesIn(aboutNodes).every((shortage) => reasons.includes(shortage))
-  if (!isRepeated) requireRead(world, { resource: 'pods' })
-  return isRepeated
+  if (!agrees) requireRead(world, { resource: 'pods' })
+  return agrees
 }

@@ -26,7 +26,7 @@ import { podClaimChains } from '../storage/pod-volumes.ts'
 import { filterLinks } from './filters.ts'
 import { freedRoomLink } from './freed-room.ts'
 import { nodeLabelLink } from './node-labels.ts'
-import { repeatsVerdict, unjudgedPodChains } from './real-scheduler.ts'
+import { agreesWithRealScheduler, chainsWithoutRejection } from './real-scheduler.ts'
 import { CONDITION_TAINTS, nodeStateChains } from './taints.ts'
 import { unreachableVolumeLink, volumeReaches } from './volume-topology.ts'
 
@@ -94,8 +94,8 @@ function obstacleChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
     const evidence = [fieldShows(object, '.spec.schedulingGates', gates[0]!)]
     return [[{ cause: { type: 'scheduling-gate', gates }, object, field: ['spec', 'schedulingGates'], evidence }]]
   }
-  const unjudged = isObserved(world) ? unjudgedPodChains(world, pod) : undefined
-  if (unjudged) return unjudged
+  const unrejected = isObserved(world) ? chainsWithoutRejection(world, pod) : undefined
+  if (unrejected) return unrejected
   const explanation = explainPodScheduling(world, pod)
   if (!explanation) {
     if (isObserved(world)) return []
@@ -121,7 +121,7 @@ function obstacleChains(inquiry: Inquiry, pod: Pod): readonly Chain[] {
   if (claims.length > 0 && (fits || explanation.rejection)) return claims
   const node = pod.status?.nominatedNodeName
   if (node) return [[{ cause: { type: 'awaiting-preemption', node }, object, evidence: [] }]]
-  const isConfirmed = !isObserved(world) || repeatsVerdict(world, pod, explanation)
+  const isConfirmed = !isObserved(world) || agreesWithRealScheduler(world, pod, explanation)
   const freed = freedRoomLink(world, pod, fits)
   if (freed) return [[freed]]
   if (!isConfirmed) return []

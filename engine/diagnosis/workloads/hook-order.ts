@@ -1,4 +1,9 @@
-/** Helm runs some hooks before it creates the other objects of a release, so such a hook cannot use them. */
+/**
+ * Explains a Helm hook that fails because it runs before the objects that it needs.
+ *
+ * Suppose that a chart has a `pre-install` Job that migrates a database, and reads the chart's own Secret. Helm creates the Secret only after
+ * the hook has succeeded, so the Job waits for ever. "The Secret does not exist" is true, but the cause is the order.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import { HELM_HOOK_ANNOTATION } from '../../api/well-known-names.ts'
@@ -15,7 +20,10 @@ const MISSING_OBJECTS: readonly Cause['type'][] = [
   'app-unknown-host',
 ]
 
-/** `kubectl apply` ignores the annotation, so it matters only while Helm has not finished the latest revision of the hook's release. */
+/**
+ * Whether an object is a `pre-install` or `pre-upgrade` hook of a release whose latest revision is pending or has failed. The annotation alone
+ * shows nothing, because `kubectl apply` ignores it.
+ */
 export const isAwaitedPreHook = (world: World, { metadata }: KubeObject): boolean =>
   /pre-(install|upgrade)/.test(metadata.annotations?.[HELM_HOOK_ANNOTATION] ?? '') &&
   [...releaseHistories(world.server.store, metadata.namespace!).values()]
@@ -24,7 +32,10 @@ export const isAwaitedPreHook = (world: World, { metadata }: KubeObject): boolea
     .flatMap(hooksOf)
     .some(({ name }) => name === metadata.name)
 
-/** Extends the chain of such a hook, if it ends at a missing object whose name is not misspelt. */
+/**
+ * Adds the order as the root cause, if the hook's chain ends at a missing object. If an object with a similar name exists, a typo is the
+ * better explanation.
+ */
 export function withHookOrder(chain: Chain): Chain {
   const root = rootOf(chain).cause
   if ('near' in root && root.near?.type === 'similar-name') return chain

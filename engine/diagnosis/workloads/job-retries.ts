@@ -7,15 +7,18 @@ import { controllingWorkload, workloadReference } from '../model/pod-owner.ts'
 import { hasExitedWithError, statusesOf } from '../readiness/pod-problems.ts'
 
 /** With the usual back-off, a fault that lasts has caused so many failures after half a minute. */
-const TELLING_FAILURES = 3
+const FAILURES_OF_A_PROBLEM = 3
 
 /** Undefined if the Job has no failures, or enough of them to count as a problem. */
 export const retryChain = (world: World, job: Job, failures: number): Chain | undefined =>
-  isObserved(world) && failures > 0 && failures < TELLING_FAILURES
+  isObserved(world) && failures > 0 && failures < FAILURES_OF_A_PROBLEM
     ? [{ cause: { type: 'job-retries', failures }, object: workloadReference(job), evidence: [] }]
     : undefined
 
-/** With the restart policy OnFailure, the kubelet makes the attempts in one Pod. */
+/**
+ * Ends the chain of a crashing Pod with "the Job is trying again", if the Pod has failed only once or twice. This is for the restart policy
+ * OnFailure, with which the kubelet restarts the container in the same Pod, so that the Job's own status counts no failure.
+ */
 export function withRetryInPlace(world: World, pod: Pod, chain: Chain): Chain {
   const job = controllingWorkload(world, pod)
   if (job?.kind !== 'Job' || pod.spec.restartPolicy !== 'OnFailure' || pod.status?.phase === 'Failed') return chain

@@ -1,4 +1,10 @@
-/** Tells a daemon from a slow worker in the Pod of a real Job, of which nothing is known but the spec and the times. */
+/**
+ * Guesses whether a container that still runs in the Pod of a real Job is a sidecar that will never end, or only a slow worker.
+ *
+ * A Job completes when all containers of its Pod have ended. Suppose that `migrate` finished after 20 seconds, and that `proxy` still runs. If
+ * `proxy` is a server, the Job will never complete. kubefold does not know what a real image does, so it looks for signs of a server in the
+ * Pod's spec. The fewer signs there are, the longer the container must have outlasted the other.
+ */
 
 import type { Container } from '../../api/types.generated.ts'
 import { unstoppedHelperOf } from '../../images/products/helper-daemons.ts'
@@ -19,21 +25,29 @@ const callsOwnPod = (container: Container): boolean =>
     /\blocalhost\b|\b127\.0\.0\.1\b/.test(text),
   )
 
-/** A sign counts only if the container that has finished lacks it, because workers of one kind look alike. */
+/** How many signs suggest that `running` only serves `task`. A sign counts only if the two differ in it, because workers of one kind look alike. */
+function countSidecarSigns(running: Container, task: Container): number {
+  const isOnlyServer = serves(running) && !serves(task)
+  const isCalledByTask = callsOwnPod(task) && !callsOwnPod(running)
+  const runsDefaultCommand =
+    running.image !== task.image && commandLineOf(running).length === 0 && commandLineOf(task).length > 0
+  return [isOnlyServer, isCalledByTask, runsDefaultCommand].filter(Boolean).length
+}
+
+/** Whether `container`, which still runs, seems to be a sidecar of the container that has `finished`. */
 export function isObservedSidecar({ world, pod, container }: PodContainer, finished: PodContainer): boolean {
-  if (unstoppedHelperOf(pod.spec)?.name === container.name) return true
-  const task = finished.container
-  const signs = [
-    serves(container) && !serves(task),
-    callsOwnPod(task) && !callsOwnPod(container),
-    container.image !== task.image && commandLineOf(container).length === 0 && commandLineOf(task).length > 0,
-  ].filter(Boolean).length
+  const isKnownDaemon = unstoppedHelperOf(pod.spec)?.name === container.name
+  if (isKnownDaemon) return true
+
+  const signs = countSidecarSigns(container, finished.container)
   const { startedAt, finishedAt } = finished.status.state?.terminated ?? {}
-  const outlasted = secondsSince(world, finishedAt)
-  const ran = secondsSince(world, startedAt) - outlasted
-  // A slow worker makes a CronJob skip runs too, so that only supports another sign.
+  const secondsAlone = secondsSince(world, finishedAt)
+  const secondsOfTask = secondsSince(world, startedAt) - secondsAlone
+  // A CronJob that has skipped a run since then supports another sign. It is none by itself, because a slow worker has the same effect.
   const skip = latestEventOf(world, topWorkloadOf(world, pod), 'JobAlreadyActive')
-  const skipsRuns = skip !== undefined && secondsSince(world, skip.lastTimestamp) < outlasted
+  const hasSkippedRun = skip !== undefined && secondsSince(world, skip.lastTimestamp) < secondsAlone
+
   if (signs === 0) return false
-  return signs > 1 || skipsRuns ? outlasted >= ran : outlasted >= Math.max(LONG_SECONDS, LONG_FACTOR * ran)
+  if (signs > 1 || hasSkippedRun) return secondsAlone >= secondsOfTask
+  return secondsAlone >= Math.max(LONG_SECONDS, LONG_FACTOR * secondsOfTask)
 }

@@ -1,4 +1,10 @@
-/** A workload of a real cluster whose Pods the kubelet evicts one after the other, although the newest may be ready. */
+/**
+ * Finds a workload of a real cluster whose Pods the kubelet evicts one after the other.
+ *
+ * Suppose that a program fills its emptyDir in five minutes. The kubelet evicts the Pod, the ReplicaSet creates another, and five minutes
+ * later that one is evicted too. At almost any moment the workload has a ready Pod and looks healthy. Only the evicted Pods and their Events
+ * show the loop.
+ */
 
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { Event, Pod } from '../../api/types.generated.ts'
@@ -15,22 +21,24 @@ import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import { evictionMessageOf } from '../readiness/pod-problems.ts'
 import { evictedFieldOf } from './pods/pods.ts'
 
-/** Times are in seconds before now. */
 interface Eviction {
+  /** The UID of the Pod. */
   readonly uid: string
-  readonly created: number
-  readonly evicted: number
+  /** How many seconds ago the Pod was created. Infinite if that is not known. */
+  readonly createdAgo: number
+  /** How many seconds ago it was evicted. */
+  readonly evictedAgo: number
   readonly message: string
   readonly evidence: Evidence
 }
 
-/** The evictions are over when twice the life of an evicted Pod has passed without one, but not sooner than this. */
-const QUIET_SECONDS = 180
+/** However briefly the Pods lived, a loop counts as over only after this time without an eviction. */
+const MIN_QUIET_SECONDS = 180
 
-/** As long as Events last. */
+/** An older eviction is never reported. Events expire after the same time. */
 const RECENT_SECONDS = 3600
 
-/** By the key of the Pod without its last part. */
+/** The Evicted Events, by the namespace and name of the Pod's controller as the Pod's name suggests it: `shop/db` for the Pod `db-0`. */
 const evictionsByCreator = memoize((store: Store) =>
   groupBy(
     (listObjects(lenientStore(store), 'events') as readonly Event[]).filter(({ reason }) => reason === 'Evicted'),
@@ -38,7 +46,10 @@ const evictionsByCreator = memoize((store: Store) =>
   ),
 )
 
-/** A StatefulSet or a DaemonSet deletes an evicted Pod, so only its name in the Events tells whose it was. */
+/**
+ * The evictions that Events tell of. A StatefulSet or a DaemonSet deletes an evicted Pod, so only the Pod's name tells whose it was: the name
+ * of the controller, and then an ordinal or five random characters.
+ */
 function recordedEvictions(world: World, creator: KubeObject, pods: readonly Pod[]): readonly Eviction[] {
   const { name, namespace } = creator.metadata
   const suffix = creator.kind === 'StatefulSet' ? /^\d+$/ : /^[b-df-hj-np-tv-xz2-9]{5}$/
@@ -47,33 +58,44 @@ function recordedEvictions(world: World, creator: KubeObject, pods: readonly Pod
     const { uid = '', name: podName = '' } = event.involvedObject
     if (!suffix.test(podName.slice(name.length + 1))) return []
     const birth = podsByUid.get(uid) ?? eventsOfUid(world, namespace, uid).find(({ reason }) => reason === 'Scheduled')
-    const created = birth ? secondsSince(world, birth.metadata.creationTimestamp) : Number.POSITIVE_INFINITY
-    const evicted = secondsSince(world, event.metadata.creationTimestamp)
-    return { uid, created, evicted, message: event.message ?? '', evidence: eventShows(event) }
+    const createdAgo = birth ? secondsSince(world, birth.metadata.creationTimestamp) : Number.POSITIVE_INFINITY
+    const evictedAgo = secondsSince(world, event.metadata.creationTimestamp)
+    return { uid, createdAgo, evictedAgo, message: event.message ?? '', evidence: eventShows(event) }
   })
 }
 
+/** The eviction that the status of a Pod tells of, if any. A ReplicaSet leaves its evicted Pods in place. */
 function evictionOf(world: World, pod: Pod): readonly Eviction[] {
   const message = evictionMessageOf(pod)
   // The kubelet also ends Pods when its node shuts down.
   if (message === undefined || pod.status?.reason !== 'Evicted') return []
   const { uid, creationTimestamp } = pod.metadata
-  const created = secondsSince(world, creationTimestamp)
-  const evicted = secondsSince(world, conditionOf(pod, 'Ready')?.lastTransitionTime ?? creationTimestamp)
-  return [{ uid, created, evicted, message, evidence: describeShows(workloadReference(pod), 'Evicted') }]
+  const createdAgo = secondsSince(world, creationTimestamp)
+  const evictedAgo = secondsSince(world, conditionOf(pod, 'Ready')?.lastTransitionTime ?? creationTimestamp)
+  return [{ uid, createdAgo, evictedAgo, message, evidence: describeShows(workloadReference(pod), 'Evicted') }]
 }
 
-/** Replicas that one shortage has evicted together do not count: a Pod has to be evicted that was created after an eviction. */
+/** Whether the latest eviction continues a loop that is still going on. */
+function isOngoingLoop(latest: Eviction, earlier: readonly Eviction[]): boolean {
+  // The next eviction is due after about one more lifetime of a Pod. Twice that time without one means that the loop has ended.
+  const lifetime = latest.createdAgo - latest.evictedAgo
+  const quietSeconds = Math.max(MIN_QUIET_SECONDS, 2 * lifetime)
+  if (latest.evictedAgo > Math.min(quietSeconds, RECENT_SECONDS)) return false
+
+  // Replicas that one shortage has evicted together are no loop. The latest Pod must have been created soon after an earlier eviction.
+  return earlier.some(({ evictedAgo }) => {
+    const secondsUntilReplacement = evictedAgo - latest.createdAgo
+    return secondsUntilReplacement >= 0 && secondsUntilReplacement < quietSeconds
+  })
+}
+
+/** @param creator The controller that creates `pods`, such as a ReplicaSet. */
 export function repeatedEvictionChains(world: World, creator: KubeObject, pods: readonly Pod[]): readonly Chain[] {
   if (!isObserved(world)) return []
   const found = [...recordedEvictions(world, creator, pods), ...pods.flatMap((pod) => evictionOf(world, pod))]
-  const all = distinctBy(found, ({ uid }) => uid).toSorted((one, other) => one.evicted - other.evicted)
+  const all = distinctBy(found, ({ uid }) => uid).toSorted((one, other) => one.evictedAgo - other.evictedAgo)
   const [latest, ...earlier] = all
-  if (!latest) return []
-  const life = latest.created - latest.evicted
-  const quiet = Math.max(QUIET_SECONDS, 2 * life)
-  const isRepeated = earlier.some(({ evicted }) => evicted >= latest.created && evicted - latest.created < quiet)
-  if (!isRepeated || latest.evicted > Math.min(quiet, RECENT_SECONDS)) return []
+  if (!latest || !isOngoingLoop(latest, earlier)) return []
   const object = workloadReference(topWorkloadOf(world, creator))
   const message = latest.message.trim()
   const field = ['spec', 'template', ...evictedFieldOf(message)]

@@ -1,4 +1,10 @@
-/** A memory limit that is in no template, because a LimitRange has added it to the Pod. */
+/**
+ * Explains where the memory limit of an OOMKilled container came from, if its workload sets none.
+ *
+ * A LimitRange adds its default limit to each new Pod, so the user would search the Deployment for that limit in vain. The admission plugin
+ * leaves an annotation on the Pod, such as `LimitRanger plugin set: cpu request for container web; cpu, memory limit for init container
+ * setup`.
+ */
 
 import type { LimitRange } from '../../../api/types.generated.ts'
 import { storeOf } from '../../../cluster/world.ts'
@@ -8,7 +14,7 @@ import { LIMIT_RANGER } from '../../../kinds/core/pod/pod-state.ts'
 import { type Chain, rootOf } from '../../model/chain.ts'
 import { type PodContainer, podDescriptionShows } from './pod-container.ts'
 
-/** The annotation reads `LimitRanger plugin set: cpu request for container web; cpu, memory limit for init container setup`. */
+/** Adds the LimitRange to the root cause of `chain`, if that cause is a memory limit which a LimitRange has set. */
 export function withDefaultLimit({ world, pod, container }: PodContainer, chain: Chain): Chain {
   const root = rootOf(chain)
   if (root.cause.type !== 'container-exceeds-memory-limit') return chain

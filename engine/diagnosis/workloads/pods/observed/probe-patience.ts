@@ -1,4 +1,10 @@
-/** Tells a probe that keeps failing on a real cluster from one that fails while a program starts, or only once. */
+/**
+ * Decides whether a failing probe on a real cluster is a problem already, or whether the program may still be starting.
+ *
+ * `connection refused` ten seconds after the start is normal, and after five minutes it is not. So a container gets a minute, or as long as
+ * its probes allow. Two kinds of failure count sooner: a probe that can never pass, such as one whose command does not exist, and a server
+ * that is up and keeps giving a wrong answer, such as 404.
+ */
 
 import type { Event } from '../../../../api/types.generated.ts'
 import { secondsAllowedBy } from '../../../../kinds/core/pod/lifecycle.ts'
@@ -13,13 +19,13 @@ const LOADING_SECONDS = 20
 const REPEATED_FAILURES = 3
 
 /** No program can pass such a probe. */
-const isHopeless = ({ cause }: Link): boolean =>
+const canNeverPass = ({ cause }: Link): boolean =>
   ['probe-command-not-found', 'probe-port-name-unknown', 'probe-wrong-scheme'].includes(cause.type)
 
 const isRepeated = (events: readonly Event[]): boolean =>
   events.reduce((sum, event) => sum + failureCountOf(event), 0) >= REPEATED_FAILURES
 
-/** The settings of the probes state how long the author expects a start to take. */
+/** Whether the container may still be starting. The settings of its probes state how long their author expects that to take. */
 function isStarting(subject: PodContainer, type: ProbeFaultType): boolean {
   const { startupProbe, readinessProbe, livenessProbe } = subject.container
   if (type === 'startup-probe') return true
@@ -31,20 +37,26 @@ function isStarting(subject: PodContainer, type: ProbeFaultType): boolean {
   return startupProbe !== undefined && !isRepeated(events) && events.every(isRecent)
 }
 
-/** For a container that runs and is not ready. */
+/** The server has answered the probe, so it is up, but the answer was a failure. */
+const isWrongAnswer = ({ cause }: Link): boolean =>
+  ['probe-path-not-found', 'probe-gets-error-status', 'probe-lacks-grpc-health'].includes(cause.type)
+
+/**
+ * Whether the failing probe of a container that runs and is not ready is a problem.
+ * @param root Why the probe fails.
+ */
 export function isLastingFailure(subject: PodContainer, type: ProbeFaultType, root: Link): boolean {
-  if (isHopeless(root) || !isStarting(subject, type)) return true
-  const isAnswer = ['probe-path-not-found', 'probe-gets-error-status', 'probe-lacks-grpc-health'].includes(
-    root.cause.type,
-  )
+  if (canNeverPass(root) || !isStarting(subject, type)) return true
+  // A server that is starting may well answer with 503.
+  if (!isWrongAnswer(root) || mayPassLater(root)) return false
   const latest = probeWarnings(subject, type).slice(0, 1)
-  return isAnswer && !mayPassLater(root) && isRepeated(latest) && secondsRunning(subject) >= LOADING_SECONDS
+  return isRepeated(latest) && secondsRunning(subject) >= LOADING_SECONDS
 }
 
 /** For a ready container. The kubelet restarts none for a probe that it cannot run, so only the Events show that fault. */
 export const hasHopelessLivenessProbe = (subject: PodContainer, link: Link | undefined): boolean =>
   link !== undefined &&
-  isHopeless(link) &&
+  canNeverPass(link) &&
   probeWarnings(subject, 'liveness-probe').some(
     ({ lastTimestamp }) => secondsSince(subject.world, lastTimestamp) <= secondsRunning(subject),
   )

@@ -1,4 +1,11 @@
-/** Why a real container refuses the connection of a probe, as far as its log and its settings tell. */
+/**
+ * Why a real container refuses the connection of a probe, as far as its log and its settings tell.
+ *
+ * Suppose that the kubelet probes port 8080. There are three answers, and the first that applies is given:
+ * 1. The log says `Listening at: http://127.0.0.1:8080`. The kubelet connects to the Pod's IP address, so it cannot reach that server.
+ * 2. The log says `Listening on port 3000`. The probe has the wrong port.
+ * 3. Neither is known. The answer says only that the probe cannot connect, and names the other ports that the container declares.
+ */
 
 import type { FieldPath } from '../../../../api/pod-template.ts'
 import { secondsAllowedBy } from '../../../../kinds/core/pod/lifecycle.ts'
@@ -12,7 +19,7 @@ import { hasSidecar, observedLogOf, type PodContainer } from '../pod-container.t
 
 interface Refusal {
   readonly cause: ProbeCause | ObservedPodCause
-  /** It starts at the container. */
+  /** The field to change, relative to the container. */
   readonly path: FieldPath
 }
 
@@ -25,6 +32,7 @@ function loopbackAddressesOf(subject: PodContainer, port: number): readonly stri
   return addresses.every(isLoopback) ? addresses : []
 }
 
+/** @param handler The field of the probe that has the port: `httpGet`, `tcpSocket` or `grpc`. */
 export function refusedProbe(subject: PodContainer, probe: ProbeField, handler: string, port: number): Refusal {
   const { container } = subject
   const about = { container: container.name, probe, port }

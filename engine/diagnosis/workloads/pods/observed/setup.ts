@@ -1,4 +1,10 @@
-/** Which failures in the set-up of a real Pod still hold it, and what they mean. */
+/**
+ * Explains a real Pod that is stuck in ContainerCreating, because the kubelet cannot mount its volumes or create its sandbox.
+ *
+ * Only Warning Events, such as FailedMount, tell of these failures, and an Event stays for an hour after the failure has ended. Healthy Pods
+ * get such Events too, for example while a CSI driver starts on a new node. So `lastingSetupFailures` first drops the Events that are outdated
+ * or too early to matter. `mountLink` and `sandboxLink` then turn a remaining one into a cause.
+ */
 
 import type { Event, Pod } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
@@ -18,6 +24,7 @@ const RETRY_SECONDS = 60
 /** A driver that is missing may be starting on a new node, and a server may be starting too. */
 const PASSING_PROBLEMS: readonly MountProblem[] = ['csi-driver-missing', 'nfs-unreachable']
 
+/** Whether no retry can overcome the error, because someone has to change an object or the node. */
 function needsChange(message: string): boolean {
   const mount = parseMountError(message)
   if (mount) return !PASSING_PROBLEMS.includes(mount.problem)
@@ -33,6 +40,7 @@ function mayPass(world: World, pod: Pod, message: string): boolean {
 /** The kubelet turns to the images only after it has mounted the volumes and created the sandbox. */
 const AFTER_SETUP = ['Pulling', 'Pulled']
 
+/** Whether a later Event shows that the kubelet has got past the step that failed. */
 function isOver(world: World, pod: Pod, { reason, metadata }: Event): boolean {
   const successes = [...AFTER_SETUP, ...(reason === 'FailedAttachVolume' ? ['SuccessfulAttachVolume'] : [])]
   return successes.some(
@@ -43,7 +51,7 @@ function isOver(world: World, pod: Pod, { reason, metadata }: Event): boolean {
 
 const isVague = ({ message = '' }: Event): boolean => isMountTimeout(message) || isTransientError(message)
 
-/** The latest comes first, but one without a reason comes last. */
+/** The Events about failures that still hold the Pod. The latest comes first, but one that gives no reason, such as a mere timeout, comes last. */
 export const lastingSetupFailures = (world: World, pod: Pod): readonly Event[] =>
   warningsOf(world, pod)
     .filter(({ reason = '' }) => SETUP_FAILURES.includes(reason))
@@ -57,6 +65,7 @@ export function isAboutVolumeData(pod: Pod, { message = '' }: Event): boolean {
   return Boolean(configMap ?? secret ?? projected) && symptomsIn(message).has('missing-reference')
 }
 
+/** The field to look at for each problem, relative to the Pod's volume or to the spec of the PersistentVolume. */
 const SOURCE_FIELDS: Readonly<Record<MountProblem, readonly string[]>> = {
   'host-path-type': ['hostPath'],
   'local-path-missing': ['local', 'path'],
