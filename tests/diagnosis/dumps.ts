@@ -11,6 +11,7 @@ import { investigateObserved, verdictOf } from '../../engine/diagnosis/questions
 import { listObjects } from '../../engine/etcd/store.ts'
 import { unique } from '../../engine/std/lists.ts'
 import { timestamp } from '../../engine/std/time.ts'
+import { ago } from './observed-objects.ts'
 
 const resourcesOf = (world) => unique(kindsIn(storeOf(world)).map(resourceNameOf))
 
@@ -21,6 +22,9 @@ export const dumpText = (items) => JSON.stringify({ apiVersion: 'v1', kind: 'Lis
 const observationOf = (items) => observationOfDump([{ path: 'dump.json', text: dumpText(items) }])
 
 export const worldOfDump = (items) => observedWorld(observationOf(items))
+
+/** A dump that was taken at the time from which `ago` counts. Only the kinds that it has were read. */
+export const worldReadNow = (items) => observedWorld({ ...observationOf(items), readAt: ago(0) })
 
 /** As a client with all rights reads it. */
 export const wholeWorld = (world, logs?) =>
