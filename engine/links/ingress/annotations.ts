@@ -83,14 +83,23 @@ function isWrongPrefix(prefix: string, name: string, isNginxClass: boolean): boo
   return prefix !== ANNOTATION_PREFIX && (isRearranged || isMisspelling(prefix, ANNOTATION_PREFIX))
 }
 
+/**
+ * Whether the `rewrite-target` "/" is there to remove a path such as "/shop", which the backend does not expect. If the Ingress also has
+ * the path "/", then that target would change nothing, or would send every request for the whole site to "/".
+ */
+function needsPathRemoved({ spec }: Ingress): boolean {
+  const paths = (spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? [])
+  return paths.length > 0 && paths.every(({ path }) => /^\/\w/.test(path ?? ''))
+}
+
 const wrongPrefixes = (ingress: Ingress, isNginxClass: boolean): readonly AnnotationMistake[] =>
   annotationKeysOf(ingress).flatMap((key) => {
     const name = key.slice(key.indexOf('/') + 1)
     const prefix = key.slice(0, -name.length)
     const isLost = NAMES.includes(name) && nginxAnnotation(ingress, name) === undefined
     if (!isLost || !isWrongPrefix(prefix, name, isNginxClass)) return []
-    // With the right prefix, this target would change nothing, or would send every request to "/".
-    const isHarmless = name === 'rewrite-target' && ingress.metadata.annotations?.[key] === '/'
+    const isHarmless =
+      name === 'rewrite-target' && ingress.metadata.annotations?.[key] === '/' && !needsPathRemoved(ingress)
     return { type: 'wrong-annotation-prefix', key, meant: ANNOTATION_PREFIX + name, isHarmless }
   })
 

@@ -138,6 +138,11 @@ test.each([
   expect(linesOf('ignored-ingress-annotation', nginx(settings)).at(-1)).toBe(fix)
 })
 
+test('ignored-ingress-annotation asks for the right prefix if the rewrite has a path to remove', () => {
+  const rewriting = nginx({ 'ingress.kubernetes.io/rewrite-target': '/' }, '/shop')
+  expect(linesOf('ignored-ingress-annotation', rewriting).at(-1)).toBe('Did you mean rewrite-target?')
+})
+
 test('ignored-ingress-annotation reports a label', () => {
   expect(linesOf('ignored-ingress-annotation', labelled(prefixed(USE_REGEX), nginx({})))[0]).toBe(
     'use-regex is a label, and ingress-nginx reads only annotations',
