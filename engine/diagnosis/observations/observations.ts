@@ -27,6 +27,7 @@ import { brokenLinks, LINKING_RESOURCES, unmountedVolumes } from './broken-links
 import { containerMistakes } from './container-mistakes.ts'
 import { unreadHelmValues } from './helm-values.ts'
 import { ingressMistakes, serviceMistakes } from './route-mistakes.ts'
+import { splitClaims } from './split-claims.ts'
 import { isOrdinary, RESOURCES_WITH_STATES, stateObservations } from './states.ts'
 import { unappliedManifests } from './unapplied.ts'
 
@@ -103,6 +104,7 @@ function linksAbout(world: World, object: ObjectReference): readonly Link[] {
     ...gaps.filter((gap) => gap !== undefined),
     ...programs.flatMap(configurationObservations),
     ...states.filter((link) => !isRoutine(link)),
+    ...splitClaims(world, stored, containers.length > 0 ? pods : []),
     ...brokenLinks(storeOf(world), edited, owner),
     ...unmountedVolumes(edited, owner, edited === stored ? pods : podsConcerning(world, edited, owner)),
     ...[stored, ...(containers.length > 0 ? pods : [])]

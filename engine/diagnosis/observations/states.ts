@@ -15,6 +15,7 @@ import { describeShows, getShows } from '../model/evidence.ts'
 import { controllingWorkload, topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import type { ObjectReference } from '../model/subject.ts'
 import { closestVolumeLinks } from '../storage/volume-match.ts'
+import { impossibleScheduleLink } from '../workloads/impossible-schedule.ts'
 import { recurrenceOf } from './recurrence.ts'
 import {
   autoscaledReplicas,
@@ -66,7 +67,7 @@ const claimBinding: Observer = (world, claim, object) => {
 const cronSchedule: Observer = (world, stored, object) => {
   const { schedule = '', timeZone, suspend } = (stored as CronJob).spec ?? {}
   const next = suspend ? undefined : nextTime(schedule, timeZone, world.now)
-  if (next === undefined) return undefined
+  if (next === undefined) return impossibleScheduleLink(world, stored as CronJob)
   const times = { next: timestamp(next), now: timestamp(world.now) }
   return {
     cause: { type: 'observed-schedule', schedule, recurrence: recurrenceOf(schedule), ...times },

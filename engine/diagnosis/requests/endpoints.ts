@@ -6,11 +6,12 @@ import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
 import { POD_NAME_LABEL } from '../../api/well-known-names.ts'
 import { isObserved, storeOf, type World } from '../../cluster/world.ts'
 import { lenientStore, objectsByIndex } from '../../etcd/store.ts'
+import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { distinctBy } from '../../std/lists.ts'
 import { lenientWorld, requireRead } from '../lookup/observed.ts'
-import { selectedPods } from '../lookup/selected-pods.ts'
+import { allPodsMatching, selectedPods } from '../lookup/selected-pods.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { explainedBy, followObject, withDistinctRoots } from '../model/chain.ts'
 import { getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
@@ -90,6 +91,22 @@ function selectorLink(world: World, service: Service): Link {
   }
 }
 
+/** Empty unless the Service selects a Pod that has ended. If that Pod has failed, the chain goes on to the reason. */
+function endedPodChains(inquiry: Inquiry, { metadata, spec }: Service): readonly Chain[] {
+  const pod = allPodsMatching(inquiry.world, metadata.namespace!, { matchLabels: spec.selector ?? {} }).find(
+    isPodTerminal,
+  )
+  if (!pod) return []
+  const object = podReference(pod)
+  const phase = pod.status?.phase ?? ''
+  const ended: Link = {
+    cause: { type: 'service-pods-ended', service: metadata.name, pod: object.name, phase },
+    object,
+    evidence: [labelsShown(pod), yamlShows(object, `phase: ${phase}`)],
+  }
+  return orElse(explainedBy(ended, followObject(inquiry, object)), () => only(ended))
+}
+
 interface Template {
   readonly metadata?: { readonly labels?: Labels }
 }
@@ -146,7 +163,11 @@ export function whyNoEndpoints(inquiry: Inquiry, service: Service): readonly Cha
   const pods = selectedPods(world, service)
   const backends =
     pods.length > 0 ? oneOfEachWorkload(pods).map(podReference) : meantWorkloads(world, service).map(workloadReference)
-  if (backends.length === 0) return [[symptom, selectorLink(world, service)]]
+  if (backends.length === 0)
+    return explainedBy(
+      symptom,
+      orElse(endedPodChains(inquiry, service), () => only(selectorLink(world, service))),
+    )
   return explainedBy(symptom, withDistinctRoots(backends.flatMap((backend) => followObject(inquiry, backend))))
 }
 
@@ -169,7 +190,7 @@ export function whyNoEndpointAnswers(inquiry: Inquiry, service: Service): readon
     const idle = meantWorkloads(world, service).find((workload) => specOf(workload).replicas === 0)
     return explainedBy(
       noEndpointsLink(world, service),
-      idle ? only(scaledToZeroLink(service, idle)) : unknownIn(object),
+      idle ? only(scaledToZeroLink(service, idle)) : orElse(endedPodChains(inquiry, service), () => unknownIn(object)),
     )
   })
 }

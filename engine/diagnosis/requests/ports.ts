@@ -9,6 +9,8 @@ import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { workloadOf } from '../../kinds/core/pod/workload-title.ts'
 import { declaredPorts } from '../../links/pod-ports.ts'
 import { targetPortAmong } from '../../links/resolve.ts'
+import { listenerOn } from '../../node/kubelet/prober/local-request.ts'
+import { containerById } from '../../node/runtime/cri.ts'
 import { closedPortGap } from '../gaps/programs.ts'
 import { selectedPods } from '../lookup/selected-pods.ts'
 import type { Chain, Evidence, Inquiry, Link } from '../model/chain.ts'
@@ -21,7 +23,7 @@ import { only, orElse, yamlShows } from './chains.ts'
 import { selectorShown, serviceReference } from './endpoints.ts'
 import { writtenLabels } from './label-near-miss.ts'
 import { forwardingPortOf } from './meant-service.ts'
-import { labelsShown, labelsText, listeningPorts, podReference } from './pods.ts'
+import { labelsShown, labelsText, listeningPorts, podReference, recordOf } from './pods.ts'
 import { RELEASE_LABELS } from './policies/addition.ts'
 
 /** Undefined for a name that the Pod does not declare. */
@@ -110,6 +112,22 @@ export function whyPodPortIsClosed(inquiry: Inquiry, pod: Pod, port: number): re
   }
   if (listening.length > 0 && isPodReady(pod)) return only(headlessPortLink(world, pod, port) ?? closed)
   return orElse(followObject(inquiry, podReference(pod)), () => only(closed))
+}
+
+/** For a connection to `localhost` inside the Pod. The port may be open all the same, but only at the Pod's IP address. */
+export function whyLoopbackPortIsClosed(inquiry: Inquiry, pod: Pod, port: number): readonly Chain[] {
+  const { world } = inquiry
+  const address = pod.status?.podIP ?? ''
+  const record = recordOf(world, pod)
+  const server = record && listenerOn(record, port, address)
+  if (!record || !server?.bindAddresses?.[port]?.includes(address)) return whyPodPortIsClosed(inquiry, pod, port)
+  const container = containerById(record.runtime, server.container)!.name
+  const index = pod.spec.containers.findIndex(({ name }) => name === container)
+  return only({
+    cause: { type: 'pod-port-not-on-loopback', pod: pod.metadata.name, container, port, address },
+    ...fieldInWorkload(world, pod, ['spec', ...(index < 0 ? ['initContainers'] : ['containers', index])]),
+    evidence: [],
+  })
 }
 
 export function foreignPodLink(world: World, service: Service, pod: Pod, intended: Pod): Link {

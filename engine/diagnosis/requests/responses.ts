@@ -29,6 +29,7 @@ import { type HttpRequest, headerOf, pathOf } from '../../std/http.ts'
 import { distinctBy } from '../../std/lists.ts'
 import { getOwn } from '../../std/own.ts'
 import { pathKeyFor } from '../../traffic/paths.ts'
+import { missingIndexLink } from '../applications/index-file.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { explainedBy, followObject, rootOf, withDistinctRoots } from '../model/chain.ts'
 import { kubectlShows } from '../model/evidence.ts'
@@ -39,7 +40,7 @@ import { type Connections, connectFromPod } from './connections.ts'
 import { ingressRefusalLink } from './ingress-refusals.ts'
 import { whyReplyStalls } from './lost-packets.ts'
 import { podReference, recordOf, storedVersionOf } from './pods.ts'
-import { foreignPodLink, isOtherApplication, whyPodPortIsClosed } from './ports.ts'
+import { foreignPodLink, isOtherApplication, whyLoopbackPortIsClosed } from './ports.ts'
 import { currentAddresses, ownResolutionLink } from './resolved-by-program.ts'
 import { gatewayRouters, ingressRouters, type Rule, ruleFor, tlsChains, whyNoRuleMatches } from './routing.ts'
 import { otherSchemeServed } from './served-scheme.ts'
@@ -94,6 +95,8 @@ function errorStatusChains(
     object: fieldInWorkload(inquiry.world, pod, []).object,
     evidence: isShown ? [kubectlShows(['get', '--raw', proxied], 'NotFound')] : [],
   }
+  const missingIndex = status === 403 && missingIndexLink(inquiry.world, pod, path)
+  if (missingIndex) return [[link, missingIndex]]
   return orElse(status >= 500 ? explainedBy(link, followObject(inquiry, podReference(pod))) : [], () => only(link))
 }
 
@@ -331,5 +334,5 @@ export function sendFromPod(walk: Walk, pod: Pod, destination: Destination): Out
   if (!isLoopback(host)) return sendOverNetwork(walk, pod, destination)
   const listener = listenerIn(machineOf(inquiry.world, pod.spec.nodeName!), recordOf(inquiry.world, pod)!, port, host)
   if (listener) return request ? answerOf(walk, listener, port, request) : ANSWERED
-  return pod.spec.hostNetwork ? ANSWERED : { reply: REFUSED, chains: whyPodPortIsClosed(inquiry, pod, port) }
+  return pod.spec.hostNetwork ? ANSWERED : { reply: REFUSED, chains: whyLoopbackPortIsClosed(inquiry, pod, port) }
 }

@@ -57,12 +57,14 @@ export function onlyInClusterLink(
 
 const MAX_CLIENTS = 4
 
+const ANSWERS_OF_PROGRAMS: readonly Link['cause']['type'][] = ['http-error-status', 'app-volume-lacks-index']
+
 /** A policy may keep some Pods out on purpose, so the request counts as failed only if it fails for each client that is tried. */
 function whyFailsInside(inquiry: Inquiry, namespace: string, destination: Destination): readonly Chain[] {
   const { world } = inquiry
   const ofObjects = whyFailsInNamespace(inquiry, namespace, destination)
   // The answer of a program counts only if the network lets a request reach it.
-  if (ofObjects.some((chain) => rootOf(chain).cause.type !== 'http-error-status')) return ofObjects
+  if (ofObjects.some((chain) => !ANSWERS_OF_PROGRAMS.includes(rootOf(chain).cause.type))) return ofObjects
   const service = serviceAt(world, namespace, destination.host)
   const servers = service ? selectedPods(world, service) : []
   const clients = activePods(world, namespace).filter(

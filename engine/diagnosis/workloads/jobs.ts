@@ -17,8 +17,10 @@ import { type Chain, explainedBy, followObject, type Inquiry, type Link } from '
 import { describeShows } from '../model/evidence.ts'
 import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import { podsOf } from '../readiness/readiness.ts'
+import { isAskedAbout } from '../requests/chains.ts'
 import { chainsOfPods, creationChains, refusedWithoutPods, workloadLink } from './controllers.ts'
 import { isAwaitedPreHook, withHookOrder } from './hook-order.ts'
+import { impossibleScheduleLink } from './impossible-schedule.ts'
 import { retryChain } from './job-retries.ts'
 import { isObservedSidecar } from './observed-sidecars.ts'
 import { commandLineOf } from './pods/exits.ts'
@@ -189,6 +191,8 @@ export function cronJobChains(inquiry: Inquiry, cronJob: CronJob): readonly Chai
     .map((job) => (job ? chainsOfRun(job) : []))
     .find((chains) => chains.length > 0)
   if (ofRuns) return ofRuns
+  const impossible = isAskedAbout(inquiry, workload) && impossibleScheduleLink(world, cronJob)
+  if (impossible) return [[impossible]]
 
   const [warning] = warningsOf(world, cronJob)
   const isCurrent =

@@ -40,6 +40,12 @@ export type FileCause =
       /** ConfigMaps and Secrets are always mounted read-only. */
       readonly isAlwaysReadOnly: boolean
     })
+  | (InContainer & {
+      readonly type: 'app-volume-lacks-index'
+      readonly directory: string
+      readonly volume: string
+      readonly mountPath: string
+    })
   | (InContainer & { readonly type: 'app-read-only-root'; readonly path: string })
   /** `volume` is set if root owns the volume at `path`, and `hostPath` if that is a directory of the node. */
   | (InContainer & {
@@ -178,6 +184,17 @@ export const FILE_CAUSES: CauseDefinitions<FileCause> = {
         : '从该挂载中删除 `readOnly: true`。',
     }),
     remedies: (problem) => (problem.cause.isAlwaysReadOnly ? restoreField(problem) : removeField(problem)),
+  },
+  'app-volume-lacks-index': {
+    lesson: 'storage/volumes',
+    en: ({ container, directory, volume, mountPath }) => ({
+      statement: `The web server in container ${code(container)} finds no index file in ${code(directory)}. The volume ${code(volume)} is mounted at ${code(mountPath)}, and hides any files that the image has there.`,
+      fix: 'Put an index file, such as `index.html`, into the volume, or mount the volume at another path. To add one file beside those of the image, mount only that file with `subPath`.',
+    }),
+    'zh-cn': ({ container, directory, volume, mountPath }) => ({
+      statement: `容器 ${code(container)} 中的 Web 服务器在 ${code(directory)} 中找不到索引文件。卷 ${code(volume)} 挂载在 ${code(mountPath)}，会遮盖镜像在该目录下的所有文件。`,
+      fix: '请在卷中放入索引文件（例如 `index.html`），或把卷挂载到其他路径。如果只想在镜像的文件之外添加一个文件，请用 `subPath` 只挂载该文件。',
+    }),
   },
   'app-read-only-root': {
     lesson: 'security/pod-security',

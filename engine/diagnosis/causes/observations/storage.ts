@@ -1,11 +1,13 @@
 /** What is valid about claims and volumes, and may still surprise. `diagnose` does not report these as problems. */
 
 import { code } from '../../text/cause-text.ts'
+import { listEn, listZh } from '../../text/places.ts'
 import type { CauseDefinitions, Of } from '../definition.ts'
 import { observation } from './observation.ts'
 
 export type StorageObservationCause =
   | Of<'observed-host-path', { path: string }>
+  | Of<'observed-claim-on-several-nodes', { claim: string; path: string; nodes: readonly string[] }>
   | Of<'observed-claim-awaits-pod', { storageClass: string }>
   | Of<'observed-default-class-skips-volume', { storageClass: string; volume: string }>
   | Of<'observed-volume-released'>
@@ -81,6 +83,16 @@ export const STORAGE_OBSERVATION_CAUSES: CauseDefinitions<StorageObservationCaus
     'zh-cn': [
       `${it} 使用 hostPath ${code(path)}，它在每个节点上都是独立的目录，所以其他节点上的 Pod 会看到不同的文件。`,
       '请用 `nodeSelector` 把 Pod 固定在一个节点上，或使用 StorageClass 提供的卷。',
+    ],
+  })),
+  'observed-claim-on-several-nodes': observation('storage/volumes-and-claims', ({ it }, { claim, path, nodes }) => ({
+    en: [
+      `The Pods that use PersistentVolumeClaim ${code(claim)} run on different nodes (${listEn(nodes)}), and do not share their files. ${it} is the hostPath ${code(path)}, which is a separate directory on each node.`,
+      'Run these Pods on one node, or use storage that several nodes can mount, such as NFS.',
+    ],
+    'zh-cn': [
+      `使用 PersistentVolumeClaim ${code(claim)} 的 Pod 运行在不同的节点上（${listZh(nodes)}），它们并不共享文件。${it} 是 hostPath ${code(path)}，它在每个节点上都是独立的目录。`,
+      '请让这些 Pod 运行在同一个节点上，或使用多个节点都能挂载的存储，例如 NFS。',
     ],
   })),
   'observed-volume-not-mounted': observation('storage/volumes', ({ it }, { volume }) => ({

@@ -7,6 +7,7 @@ import type { CauseDefinitions, Of } from '../definition.ts'
 export type ConnectionCause =
   | Of<'pod-port-closed', { pod: string; port: number; listening: readonly number[] }>
   | Of<'pod-port-on-loopback', { pod: string; container: string; port: number }>
+  | Of<'pod-port-not-on-loopback', { pod: string; container: string; port: number; address: string }>
   | Of<'node-port-closed', { node: string; port: number; nodePort?: number; service?: string }>
   | Of<'local-port-closed', { port: number }>
   | Of<'port-forwarded', { port: number; pod: string; podPort: number }>
@@ -48,6 +49,17 @@ export const CONNECTION_CAUSES: CauseDefinitions<ConnectionCause> = {
       fix: '如果 Pod 中有代理保护该端口，请连接代理的端口。如果其他 Pod 本应直接连接，请让程序监听 `0.0.0.0`，这会向所有能访问该 Pod 的客户端开放此端口。',
     }),
     reporting: { rules: ['loopback-listener'] },
+  },
+  'pod-port-not-on-loopback': {
+    lesson: 'networking/pod-network',
+    en: ({ container, pod, port, address }) => ({
+      statement: `Container ${code(container)} of Pod ${code(pod)} listens on port ${port} only at the Pod's IP address ${code(address)}, so it refuses a connection to the Pod's loopback address.`,
+      fix: 'Make the program listen on `0.0.0.0`, which includes `127.0.0.1`. `kubectl port-forward` always connects to that loopback address.',
+    }),
+    'zh-cn': ({ container, pod, port, address }) => ({
+      statement: `Pod ${code(pod)} 的容器 ${code(container)} 只在 Pod 的 IP 地址 ${code(address)} 上监听端口 ${port}，所以会拒绝发往 Pod 环回地址的连接。`,
+      fix: '请让程序监听 `0.0.0.0`，它也包括 `127.0.0.1`。`kubectl port-forward` 总是连接这个环回地址。',
+    }),
   },
   'node-port-closed': {
     lesson: 'networking/services',

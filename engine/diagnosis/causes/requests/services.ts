@@ -27,6 +27,7 @@ export type ServiceCause =
       'service-selects-foreign-pod',
       { service: string; selector: string; pod: string; owner?: ObjectReference; intendedPod: string; label?: string }
     >
+  | Of<'service-pods-ended', { service: string; pod: string; phase: string }>
   | Of<'service-without-selector', { service: string }>
   | Of<'service-endpoint-unused', { service: string; slice: string; address: string }>
   | Of<'service-backend-scaled-to-zero', { service: string; kind: string; name: string }>
@@ -80,6 +81,17 @@ export const SERVICE_CAUSES: CauseDefinitions<ServiceCause> = {
     }),
     remedies: (problem) => setToEach(problem, [namesakeSelector(problem)]),
     reporting: { rules: ['no-endpoints'] },
+  },
+  'service-pods-ended': {
+    lesson: 'networking/services',
+    en: ({ service, pod, phase }) => ({
+      statement: `Service ${code(service)} selects Pod ${code(pod)}, but that Pod has ended (phase ${code(phase)}), and a Pod that has ended is not an endpoint.`,
+      fix: 'Create a new Pod whose program keeps running. Use a Deployment, so that the program is started again if it exits.',
+    }),
+    'zh-cn': ({ service, pod, phase }) => ({
+      statement: `Service ${code(service)} 选中了 Pod ${code(pod)}，但该 Pod 已经结束（阶段为 ${code(phase)}），而已结束的 Pod 不会成为端点。`,
+      fix: '请创建一个程序会持续运行的新 Pod。使用 Deployment，程序退出后就会被重新启动。',
+    }),
   },
   'service-selects-foreign-pod': {
     lesson: 'networking/services',

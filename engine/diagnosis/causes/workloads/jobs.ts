@@ -18,6 +18,7 @@ export type JobCause = OfWorkload &
     | { readonly type: 'job-held-by-sidecar'; readonly finished?: string; readonly running: string }
     | { readonly type: 'job-never-ends'; readonly container: string }
     | { readonly type: 'cron-job-run-unhealthy'; readonly job: string; readonly blocksLaterRuns: boolean }
+    | { readonly type: 'cron-job-never-due'; readonly schedule: string }
     | { readonly type: 'cron-job-misses-deadline'; readonly seconds: number }
   )
 
@@ -107,6 +108,21 @@ export const JOB_CAUSES: CauseDefinitions<JobCause> = {
     'zh-cn': ({ workload, job, blocksLaterRuns }) => ({
       statement: `${named(workload)} 创建的 Job ${code(job)} 没有成功${blocksLaterRuns ? '，在它结束之前，`concurrencyPolicy: Forbid` 会跳过后续运行' : ''}。`,
     }),
+  },
+  'cron-job-never-due': {
+    lesson: 'workloads/jobs-and-cronjobs',
+    en: ({ workload, schedule }, link) => ({
+      statement: `${named(workload)} never starts a Job by itself, because no date matches its schedule ${code(schedule)}.`,
+      fix: changeEn(
+        'Choose a day that the month has. The fields of a schedule are minute, hour, day of month, month and day of week.',
+        link,
+      ),
+    }),
+    'zh-cn': ({ workload, schedule }, link) => ({
+      statement: `没有任何日期符合 ${named(workload)} 的时间表 ${code(schedule)}，所以它永远不会自行启动 Job。`,
+      fix: changeZh('请选择该月份中存在的日期。时间表的各字段依次是分钟、小时、日、月、星期。', link),
+    }),
+    remark: { reason: 'surprising' },
   },
   'cron-job-misses-deadline': {
     lesson: 'workloads/jobs-and-cronjobs',

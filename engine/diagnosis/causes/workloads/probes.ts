@@ -20,7 +20,12 @@ import type { OfContainer } from './container-starts.ts'
 export type ProbeField = 'startupProbe' | 'livenessProbe' | 'readinessProbe'
 
 export type ProbeCause = OfContainer & { readonly probe: ProbeField } & (
-    | { readonly type: 'probe-failing'; readonly pod: string }
+    | {
+        readonly type: 'probe-failing'
+        readonly pod: string
+        /** The kubelet cannot run the probe. That counts neither as a success nor as a failure, so it restarts nothing. */
+        readonly cannotRun?: true
+      }
     | { readonly type: 'probe-port-name-unknown'; readonly port: string; readonly portNames: readonly string[] }
     | {
         readonly type: 'probe-wrong-port'
@@ -92,11 +97,15 @@ function allowSlowStart(problem: Problem<ProbeCause>): readonly Proposal[] {
 export const PROBE_CAUSES: CauseDefinitions<ProbeCause> = {
   'probe-failing': {
     lesson: 'pods/probes',
-    en: ({ container, probe, pod }) => ({
-      statement: `The ${PROBES[probe].en} of container ${code(container)} fails, so ${probe === 'readinessProbe' ? `Pod ${code(pod)} is not ready` : 'the kubelet restarts the container after repeated failures'}.`,
+    en: ({ container, probe, pod, cannotRun }) => ({
+      statement: cannotRun
+        ? `The kubelet cannot run the ${PROBES[probe].en} of container ${code(container)}, so ${probe === 'livenessProbe' ? 'it would not restart the container if the program hung' : `Pod ${code(pod)} is not ready`}.`
+        : `The ${PROBES[probe].en} of container ${code(container)} fails, so ${probe === 'readinessProbe' ? `Pod ${code(pod)} is not ready` : 'the kubelet restarts the container after repeated failures'}.`,
     }),
-    'zh-cn': ({ container, probe, pod }) => ({
-      statement: `容器 ${code(container)} 的${PROBES[probe].zh}失败，因此${probe === 'readinessProbe' ? ` Pod ${code(pod)} 未就绪` : '连续失败后 kubelet 会重启容器'}。`,
+    'zh-cn': ({ container, probe, pod, cannotRun }) => ({
+      statement: cannotRun
+        ? `kubelet 无法执行容器 ${code(container)} 的${PROBES[probe].zh}，因此${probe === 'livenessProbe' ? '即使程序卡住，它也不会重启容器' : ` Pod ${code(pod)} 未就绪`}。`
+        : `容器 ${code(container)} 的${PROBES[probe].zh}失败，因此${probe === 'readinessProbe' ? ` Pod ${code(pod)} 未就绪` : '连续失败后 kubelet 会重启容器'}。`,
     }),
   },
   'probe-port-name-unknown': {

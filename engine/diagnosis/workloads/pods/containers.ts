@@ -43,7 +43,7 @@ import {
   secondsRunning,
   waitingMessageShows,
 } from './pod-container.ts'
-import { mayPassLater, PROBE_FIELDS, probeLink, probeWarnings, restartingProbe } from './probes.ts'
+import { cannotRunProbe, mayPassLater, PROBE_FIELDS, probeLink, probeWarnings, restartingProbe } from './probes.ts'
 import { environmentReferences, firstMissingReference } from './references.ts'
 
 /** On a real cluster, an init container that does not wait in a loop may work for this long. */
@@ -123,12 +123,16 @@ function memoryLimitOf({ pod, container }: PodContainer): string {
   return String(container.resources?.limits?.memory ?? pod.spec.resources?.limits?.memory ?? '')
 }
 
-const probeSymptom = ({ pod, container }: PodContainer, type: ProbeFaultType): Link =>
-  podLink(
-    pod,
-    { type: 'probe-failing', pod: pod.metadata.name, container: container.name, probe: PROBE_FIELDS[type] },
-    [podDescriptionShows(pod, 'Unhealthy')],
-  )
+function probeSymptom(subject: PodContainer, type: ProbeFaultType): Link {
+  const { pod, container } = subject
+  const about = { pod: pod.metadata.name, container: container.name, probe: PROBE_FIELDS[type] }
+  const cause = {
+    type: 'probe-failing',
+    ...about,
+    ...(cannotRunProbe(subject, type) && { cannotRun: true as const }),
+  } as const
+  return podLink(pod, cause, [podDescriptionShows(pod, 'Unhealthy')])
+}
 
 /** A program with a complaint fails even a probe that is right. No complaint explains a probe of another port. */
 function probeChain(inquiry: Inquiry, subject: PodContainer, type: ProbeFaultType): Chain {

@@ -62,6 +62,10 @@ export function restartingProbe({ world, pod, container }: PodContainer): ProbeF
   return reason === 'change' ? undefined : reason
 }
 
+/** The kubelet discards the result of a probe that it cannot run, such as one with an unknown port name. */
+export const cannotRunProbe = (subject: PodContainer, type: ProbeFaultType): boolean =>
+  /probe errored/.test(tellingProbeWarning(subject, type)?.message ?? '') && restartingProbe(subject) !== type
+
 /** A `field` starts at the probe, and a `path` at the container. */
 type ProbeFinding = { readonly cause: ProbeCause | ObservedPodCause; readonly shows: string } & (
   | { readonly field: FieldPath }

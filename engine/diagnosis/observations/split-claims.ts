@@ -1,0 +1,40 @@
+/** Finds a claim whose Pods seem to share a volume and do not, because it is a hostPath and they run on different nodes. */
+
+import { type KubeObject, keyFor } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
+import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
+import { unique } from '../../std/lists.ts'
+import { unpinnedHostPathOf } from '../gaps/notes.ts'
+import type { Link } from '../model/chain.ts'
+import { describeShows } from '../model/evidence.ts'
+import { referenceTo } from '../model/subject.ts'
+
+const claimsOf = ({ spec }: Pod): readonly string[] =>
+  (spec.volumes ?? []).flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
+
+function splitClaimLink(world: World, namespace: string | undefined, claim: string): Link | undefined {
+  const store = storeOf(world)
+  const volumeName = getObject(store, 'persistentvolumeclaims', keyFor(namespace, claim))?.spec?.volumeName
+  const volume = volumeName ? getObject(store, 'persistentvolumes', volumeName) : undefined
+  const path = volume && unpinnedHostPathOf(volume)
+  if (!volume || !path) return undefined
+  const users = listObjects(store, 'pods', namespace).filter((pod) => isPodActive(pod) && claimsOf(pod).includes(claim))
+  const nodes = unique(users.flatMap(({ spec }) => spec.nodeName ?? []))
+  if (nodes.length < 2) return undefined
+  const object = referenceTo('persistentvolumes', volume)
+  return {
+    cause: { type: 'observed-claim-on-several-nodes', claim, path, nodes },
+    object,
+    field: ['spec', 'hostPath'],
+    evidence: [describeShows(object, 'HostPath')],
+  }
+}
+
+/** @param pods Those of `stored`, if it is a Pod or a workload. */
+export function splitClaims(world: World, stored: KubeObject, pods: readonly Pod[]): readonly Link[] {
+  const { name, namespace } = stored.metadata
+  const claims = stored.kind === 'PersistentVolumeClaim' ? [name] : unique(pods.flatMap(claimsOf))
+  return claims.flatMap((claim) => splitClaimLink(world, namespace, claim) ?? [])
+}
