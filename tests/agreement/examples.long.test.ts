@@ -4,9 +4,11 @@
  * - Both name the same root causes, each with the same object and field.
  * - If `why` points out a mistake that the example's fix removes, the example's rule reports the same line or object.
  * - A root cause that the fix removes for `why` is gone for `check` too.
+ * - The advice of `why --fix` obeys its three laws.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
+import { breachesOfAdviceLaws } from '../diagnosis/advice-laws.ts'
 import { causesIn, findingsOfCheck } from './commands.ts'
 import { askWhy, EXAMPLES, type Example, type Mistake } from './examples.ts'
 
@@ -106,8 +108,8 @@ const DIFFERENCES: Readonly<Record<string, Difference>> = {
 }
 
 function whyAbout(files: Example['failing'], path: string): ReturnType<typeof askWhy> {
-  const { causes, mistakes } = askWhy(files, path)
-  return { causes: causes.filter((cause) => !ABSENT_ADD_ON.test(cause)), mistakes }
+  const { causes, ...rest } = askWhy(files, path)
+  return { causes: causes.filter((cause) => !ABSENT_ADD_ON.test(cause)), ...rest }
 }
 
 const typesOnlyIn = (causes: readonly string[], others: readonly string[]): readonly string[] =>
@@ -128,6 +130,7 @@ const compared = []
 test.each(EXAMPLES.map((example) => [example.name, example] as const))('%s', async (name, example) => {
   const { failing, fixed, args } = example
   const why = whyAbout(failing, args[0])
+  expect(breachesOfAdviceLaws(why.world)).toEqual([])
   const findings = await findingsOfCheck(failing, ...args)
   const ofCheck = causesIn(findings)
   const { onlyWhy = [], onlyCheck = [] } = DIFFERENCES[name] ?? {}

@@ -87,7 +87,10 @@ function mistakesOf(world: World, files: Files, errors: string): readonly Mistak
 }
 
 /** Installs the files in a new cluster. If some objects are refused, the others still run. */
-export function askWhy(files: Files, path: string): { causes: readonly string[]; mistakes: readonly Mistake[] } {
+export function askWhy(
+  files: Files,
+  path: string,
+): { causes: readonly string[]; mistakes: readonly Mistake[]; world: World } {
   const installed = EMPTY.fork()
   for (const [name, text] of Object.entries(files))
     installed.run(`mkdir -p $(dirname ${name}); cat > ${name} <<'END'\n${text}\nEND`)
@@ -97,5 +100,5 @@ export function askWhy(files: Files, path: string): { causes: readonly string[];
   // Only a Pod needs time to fail.
   installed.advance(Object.values(files).some((text) => text.includes('containers:')) ? '70s' : '10s')
   const world = installed.world()
-  return { causes: causesOfWhy(world), mistakes: mistakesOf(world, files, err) }
+  return { causes: causesOfWhy(world), mistakes: mistakesOf(world, files, err), world }
 }

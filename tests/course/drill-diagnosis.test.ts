@@ -19,6 +19,7 @@ import { choosePlan, planForRequest } from '../../exercises/drills/choice.ts'
 import { exerciseOf } from '../../exercises/drills/grading.ts'
 import { APPLICATIONS, LEVELS } from '../../exercises/drills/topics.ts'
 import { buildWorld, typeCommand } from '../../exercises/drills/world.ts'
+import { breachesOfAdviceLaws } from '../diagnosis/advice-laws.ts'
 import { describeRoot, hasExpectedRoot, isInjectedRoot, UNKNOWABLE } from '../diagnosis/drill-roots.ts'
 import { expectEvidenceToShow } from '../diagnosis/evidence.ts'
 import { faultsIn } from '../diagnosis/faults.ts'
@@ -65,12 +66,13 @@ test('every cause has an expected root, or a reason why it has none', () =>
   expect(CAUSES.map(({ id }) => id).filter((id) => !hasExpectedRoot(id))).toEqual(Object.keys(UNKNOWABLE)))
 
 test.each(CAUSES.filter(({ id }) => hasExpectedRoot(id)))(
-  '$id is named, nothing remains after its fix, and no partial dump misleads',
+  '$id is named, its advice obeys the laws, nothing remains after its fix, and no partial dump misleads',
   (cause) => {
     const plan = choosePlan({ seed: FIRST_SEED, level: 1, application: applicationsOf(cause)[0] }, [cause])
     const { world } = buildWorld(plan)
     const root = firstRoot(world)
     expect(isInjectedRoot(plan, root), `${plan.code}: ${root && describeRoot(root)}`).toBe(true)
+    expect(breachesOfAdviceLaws(world), plan.code).toEqual([])
     expect(faultsBesideOddities(plan, fixedWorld(plan, world)), plan.code).toEqual([])
     expectSoundDumps(world, FIRST_SEED, 2 * RUNS)
   },

@@ -77,6 +77,11 @@ export interface CauseDefinition<Described extends Cause = Cause>
    * it is tried. It need not consider immutable fields, or Pods that keep an old template: the trial adds the steps for those.
    */
   readonly remedies?: (problem: Problem<Described>) => readonly Proposal[]
+  /**
+   * The `fix` sentence names no value, as in "Raise the timeout", and the proposals go as far as is reasonable. If all of them fail, that
+   * sentence is therefore not shown either.
+   */
+  readonly remediesExhaustFix?: true
   /** It is no fault, and passes by itself: something is only starting or ending. */
   readonly isTransient?: true
   /**

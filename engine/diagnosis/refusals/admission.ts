@@ -1,7 +1,7 @@
 /** Explains the refusals of admission plugins. Each function returns nothing if the world shows that the obstacle is gone. */
 
 import { containersOf } from '../../api/pod-template.ts'
-import type { Pod, PodSpec } from '../../api/types.generated.ts'
+import type { Deployment, Pod, PodSpec } from '../../api/types.generated.ts'
 import { POD_SECURITY_ENFORCE_LABEL } from '../../api/well-known-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { ifRead } from '../../etcd/coverage.ts'
@@ -18,6 +18,7 @@ import { awaitsPodLink, endingPods, replacedPods } from '../lookup/leaving-pods.
 import { nearMissOf } from '../lookup/near-miss.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { describeShows, getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
+import { topWorkloadOf } from '../model/pod-owner.ts'
 import { type ObjectReference, type RefusalSubject, referenceTo } from '../model/subject.ts'
 import type { Refusal } from './messages.ts'
 import { namespaceOfRefusal, podSpecPlace, storedObject } from './sender.ts'
@@ -118,6 +119,15 @@ function freedQuotaLink(world: World, { from }: RefusalSubject, excesses: readon
   return first && fitsLater ? awaitsPodLink(from, first.holder, 'quota') : undefined
 }
 
+/** Whether the sender belongs to a Deployment with several replicas, some of which still have an earlier template. */
+function isFromRollout(world: World, { from }: RefusalSubject): boolean {
+  const sender = from && storedObject(lenientStore(storeOf(world)), from)
+  const workload = sender && topWorkloadOf(world, sender)
+  if (workload?.kind !== 'Deployment') return false
+  const { spec, status } = workload as Deployment
+  return (spec.replicas ?? 1) > 1 && (status?.updatedReplicas ?? 0) < (status?.replicas ?? 0)
+}
+
 export function quotaLink(
   world: World,
   subject: RefusalSubject,
@@ -154,7 +164,12 @@ export function quotaLink(
   if (!first) return undefined
   return (
     freedQuotaLink(world, subject, excesses) ?? {
-      cause: { type: 'quota-exceeded', quota: refusal.quota, excesses },
+      cause: {
+        type: 'quota-exceeded',
+        quota: refusal.quota,
+        excesses,
+        ...(isFromRollout(world, subject) && { isRollout: true }),
+      },
       object,
       field: ['spec', 'hard', first.resource],
       evidence: [describeShows(object, `${first.resource} ${first.used} ${first.limit}`)],

@@ -1,14 +1,13 @@
 /** Why an admission plugin, a policy or a webhook refuses a request. No remedy loosens a quota, a Pod Security level or a webhook. */
 
-import { containersOf, type FieldPath } from '../../../api/pod-template.ts'
-import type { PodSpec } from '../../../api/types.generated.ts'
 import { storeOf } from '../../../cluster/world.ts'
 import { jsonAtPath } from '../../../std/json-value.ts'
 import { shellWord } from '../../../std/shell-word.ts'
 import { intendedNameOf, type NearObject } from '../../model/near-object.ts'
 import { storedObject } from '../../refusals/sender.ts'
 import { earlierValue } from '../../remedies/earlier-value.ts'
-import { fieldValue, type Problem, type Proposal, setFields, setToEach } from '../../remedies/proposal.ts'
+import { passPodSecurityChecks } from '../../remedies/pod-security.ts'
+import { type Problem, type Proposal, setToEach } from '../../remedies/proposal.ts'
 import { code, fullCode, type Language, named } from '../../text/cause-text.ts'
 import { nearEn, nearZh } from '../../text/near-object.ts'
 import { listEn, listZh } from '../../text/places.ts'
@@ -42,7 +41,13 @@ export type AdmissionCause =
       readonly remedies: readonly string[]
       readonly isWarning: boolean
     }
-  | { readonly type: 'quota-exceeded'; readonly quota: string; readonly excesses: readonly QuotaExcess[] }
+  | {
+      readonly type: 'quota-exceeded'
+      readonly quota: string
+      readonly excesses: readonly QuotaExcess[]
+      /** The new object is a Pod of a rolling update, and the Deployment has enough replicas to do without one for a while. */
+      readonly isRollout?: true
+    }
   | {
       readonly type: 'quota-needs-resources'
       readonly quota: string
@@ -97,6 +102,11 @@ const REMOVALS: readonly (readonly [RegExp, (found: string) => Record<Language, 
   [/./, (found) => ({ en: `Remove this from the Pod spec: ${found}.`, 'zh-cn': `从 Pod 规约中删除：${found}。` })],
 ]
 
+const NEEDS_USER: Readonly<Record<Language, string>> = {
+  en: 'If the image runs as root, also set `runAsUser` to another user.',
+  'zh-cn': '如果镜像以 root 身份运行，还要把 `runAsUser` 设为其他用户。',
+}
+
 function podSecurityFix(checks: readonly string[], remedies: readonly string[], language: Language): string {
   const isDemand = (remedy: string): boolean => remedy.includes(' must ')
   const demands = remedies.filter(isDemand).map(code)
@@ -105,38 +115,8 @@ function podSecurityFix(checks: readonly string[], remedies: readonly string[], 
   const removals = remedies.flatMap((remedy, index) =>
     isDemand(remedy) ? [] : REMOVALS.find(([check]) => check.test(checks[index]!))![1](code(remedy))[language],
   )
-  return [...(demands.length > 0 ? [change] : []), ...removals].join(language === 'en' ? ' ' : '')
-}
-
-type Field = readonly [FieldPath, unknown]
-
-/** Takes away the privileges that the level forbids. The trial shows whether the program needs them. */
-function meetLevel(problem: Problem, level: string, user: number | undefined): Proposal {
-  const specPath = problem.field
-  const spec = specPath && (fieldValue(problem) as PodSpec | undefined)
-  if (!specPath || !spec) return []
-  const contexts = containersOf({ spec, specPath }).map(({ path }) => [...path, 'securityContext'])
-  const forbidden = [
-    ...['hostNetwork', 'hostPID', 'hostIPC'].map((name) => [...specPath, name]),
-    ...contexts.flatMap((context) => [
-      [...context, 'privileged'],
-      [...context, 'capabilities', 'add'],
-    ]),
-  ]
-  const removed = forbidden.filter((path) => fieldValue(problem, path)).map((path): Field => [path, undefined])
-  const required = contexts.flatMap((context): readonly Field[] => [
-    [[...context, 'allowPrivilegeEscalation'], false],
-    [[...context, 'capabilities', 'drop'], ['ALL']],
-    [[...context, 'runAsNonRoot'], true],
-    [[...context, 'seccompProfile', 'type'], 'RuntimeDefault'],
-    [[...context, 'runAsUser'], user],
-  ])
-  const isInherited = (path: FieldPath): boolean =>
-    fieldValue(problem, [...specPath, ...path.slice(path.lastIndexOf('securityContext'))]) !== undefined
-  const missing = required.filter(
-    ([path, value]) => value !== undefined && fieldValue(problem, path) === undefined && !isInherited(path),
-  )
-  return setFields(problem, ...removed, ...(level === 'restricted' ? missing : []))
+  const user = checks.includes('runAsNonRoot != true') ? [NEEDS_USER[language]] : []
+  return [...(demands.length > 0 ? [change] : []), ...user, ...removals].join(language === 'en' ? ' ' : '')
 }
 
 /** A rolling update that has no room for an extra Pod can replace one Pod after the other, if there are several. */
@@ -159,17 +139,18 @@ export const ADMISSION_CAUSES: CauseDefinitions<AdmissionCause> = {
       statement: `命名空间 ${code(namespace)} ${isWarning ? '会警告不符合' : '只接受符合'} Pod 安全性标准 ${code(level)} 的 Pod，而该 Pod 规约未通过这些检查：${checks.map(code).join('、')}。`,
       fix: `${podSecurityFix(checks, remedies, 'zh-cn')}确实需要这些特权的工作负载应放在级别较宽松的命名空间中。`,
     }),
-    remedies: (problem) => [undefined, UNPRIVILEGED_UID].map((user) => meetLevel(problem, problem.cause.level, user)),
+    remedies: (problem) =>
+      [undefined, UNPRIVILEGED_UID].map((user) => passPodSecurityChecks(problem, problem.cause, user)),
   },
   'quota-exceeded': {
     lesson: 'scheduling/quotas',
-    en: ({ quota, excesses }) => ({
+    en: ({ quota, excesses, isRollout }) => ({
       statement: `ResourceQuota ${code(quota)} has no room for the new object: ${excesses.map(({ resource, requested, used, limit }) => `it needs ${code(requested)} of ${code(resource)}, and ${code(used)} of the allowed ${code(limit)} is in use`).join('; ')}.`,
-      fix: `Ask for less, delete or scale down something else in the namespace, or raise \`spec.hard\` of ResourceQuota ${code(quota)}.`,
+      fix: `Ask for less, delete or scale down something else in the namespace, or raise \`spec.hard\` of ResourceQuota ${code(quota)}.${isRollout ? ' Or let the rollout remove an old Pod first, with `maxSurge: 0` and `maxUnavailable: 1` under `rollingUpdate`.' : ''}`,
     }),
-    'zh-cn': ({ quota, excesses }) => ({
+    'zh-cn': ({ quota, excesses, isRollout }) => ({
       statement: `ResourceQuota ${code(quota)} 的余量不足以创建新对象：${excesses.map(({ resource, requested, used, limit }) => `${code(resource)} 需要 ${code(requested)}，上限 ${code(limit)}，已用 ${code(used)}`).join('；')}。`,
-      fix: `减少请求量，删除或缩容该命名空间中的其他对象，或调高 ResourceQuota ${code(quota)} 的 \`spec.hard\`。`,
+      fix: `减少请求量，删除或缩容该命名空间中的其他对象，或调高 ResourceQuota ${code(quota)} 的 \`spec.hard\`。${isRollout ? '也可以在 `rollingUpdate` 下设置 `maxSurge: 0` 和 `maxUnavailable: 1`，让滚动更新先删除一个旧 Pod。' : ''}`,
     }),
     remedies: rollWithoutSurge,
   },

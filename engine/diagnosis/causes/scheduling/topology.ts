@@ -24,10 +24,10 @@ export type TopologyCause =
   | { readonly type: 'volume-out-of-reach'; readonly volume: string; readonly nodes: readonly string[] }
 
 const OLD_RULE_EN =
-  ' Running Pods keep their required rule, which blocks new Pods too. After a change of the rule, replace them, for example by scaling their workload to 0 and back, which interrupts its service.'
+  ' Running Pods keep their required rule, which blocks new Pods too. After a change of the rule, replace them, for example by letting a rollout remove one first (`maxUnavailable: 1`), or by scaling their workload to 0 and back, which interrupts its service.'
 
 const OLD_RULE_ZH =
-  '正在运行的 Pod 仍带有必需规则，它同样会阻止新的 Pod。修改规则后请替换这些 Pod，例如把其工作负载缩容到 0 再恢复，这会中断服务。'
+  '正在运行的 Pod 仍带有必需规则，它同样会阻止新的 Pod。修改规则后请替换这些 Pod，例如允许滚动更新先删除一个（`maxUnavailable: 1`），或把其工作负载缩容到 0 再恢复，后者会中断服务。'
 
 const allowOneUnavailable = ({ name, namespace }: ObjectReference): string =>
   fullCode(
@@ -87,11 +87,11 @@ export const TOPOLOGY_CAUSES: CauseDefinitions<TopologyCause> = {
     lesson: 'scheduling/where-pods-may-go',
     en: ({ key, domains, isMutual }, link) => ({
       statement: `The required Pod anti-affinity of ${named(link.object!)} rules out each ${code(key)} that has a matching Pod, and ${domains === 1 ? 'the only one that it can use has one' : `all ${domains} that it can use have one`}.`,
-      fix: `Add nodes with another value of ${code(key)}, or make ${placeOf(link)} a preferred rule${key === HOSTNAME_LABEL ? '' : ' or give it a narrower topology key'}.${isMutual ? OLD_RULE_EN : ''}${recreateEn(link)}`,
+      fix: `Add nodes with another value of ${code(key)}, or make ${placeOf(link)} a preferred rule (${code(PREFERRED)})${key === HOSTNAME_LABEL ? '' : ' or give it a narrower topology key'}.${isMutual ? OLD_RULE_EN : ''}${recreateEn(link)}`,
     }),
     'zh-cn': ({ key, domains, isMutual }, link) => ({
       statement: `${named(link.object!)} 必需的 Pod 反亲和性排除了已有匹配 Pod 的每个 ${code(key)} 拓扑域，而它可用的 ${domains} 个拓扑域都已有这样的 Pod。`,
-      fix: `添加 ${code(key)} 取值不同的节点，或把 ${placeOf(link)} 改为首选规则${key === HOSTNAME_LABEL ? '' : '或改用范围更小的拓扑键'}。${isMutual ? OLD_RULE_ZH : ''}${recreateZh(link)}`,
+      fix: `添加 ${code(key)} 取值不同的节点，或把 ${placeOf(link)} 改为首选规则（${code(PREFERRED)}）${key === HOSTNAME_LABEL ? '' : '或改用范围更小的拓扑键'}。${isMutual ? OLD_RULE_ZH : ''}${recreateZh(link)}`,
     }),
     remedies: (problem) => {
       const [preferred = []] = preferInstead(problem)

@@ -80,6 +80,9 @@ function pathsFor(problem: Problem<ProbeCause>, failing: string): readonly strin
   )
 }
 
+/** A check that takes longer than this is not merely slow. */
+const LONGEST_TIMEOUT_SECONDS = 30
+
 /** Five minutes, in periods of five seconds. */
 const STARTUP_ALLOWANCE = { periodSeconds: 5, failureThreshold: 60 }
 
@@ -254,7 +257,11 @@ export const PROBE_CAUSES: CauseDefinitions<ProbeCause> = {
       statement: `容器 ${code(container)} 的${PROBES[probe].zh}在 ${seconds} 秒的超时时间内没有得到应答。`,
       fix: changeZh(`请调高超时时间，或加快检查。`, link),
     }),
-    remedies: (problem) => setToEach(problem, [2 * problem.cause.seconds + 3]),
+    remedies: (problem) => {
+      const longer = 2 * problem.cause.seconds + 3
+      return setToEach(problem, [longer, Math.max(longer, LONGEST_TIMEOUT_SECONDS)])
+    },
+    remediesExhaustFix: true,
     isConcludedFromBehaviour: true,
   },
   'probe-command-not-found': {
