@@ -36,7 +36,7 @@ function taskOf({ files, path: checkPath }: CheckSource, { title, budget, worklo
   return {
     name: 'own-application',
     title: bilingual(title, title),
-    mode: 'read',
+    mode: 'words',
     files,
     // The editor opens the first.
     editable: manifests.toSorted((one, other) => Number(other === workloadFile) - Number(one === workloadFile)),
@@ -71,9 +71,8 @@ function Stages(props: OwnLoopProps & { readonly promise: OwnPromise }): JSX.Ele
     connection,
     title: promise.title,
     budget: promise.budget,
-    showsConditions: true,
     panes: [filesPane(PROMISE_STRINGS[language].files, task, task.files)],
-    tools: [work.stage !== 'repair' && editCheck, tools],
+    tools: [editCheck, tools],
     sideAction: editCheck,
     finalAction: <DownloadFolder files={currentSource(own).files} language={language} isMain />,
   }

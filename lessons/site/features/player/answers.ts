@@ -159,13 +159,15 @@ export const ANSWERS = {
 
   failedRun: failedRunOf,
 
-  /** What kubefold suggests against the attack that breaks the source. The diff is of the reader's own files, so it can be copied. */
+  /** What kubefold suggests against the attack that breaks the source. Where possible, the diff is of the reader's files, so it can be copied. */
   cure(played: Played): Cure | undefined {
     const playback = breakingAttackOf(played)?.playback
     const cure = playback?.run.cure
     if (!cure) return undefined
     const fixed = playback.fixed()
-    const diff = fixed ? diffOfFiles(played, openRun(fixed, played.host)) : []
+    // A chart may have no value for the change. The diff is then that of the rendered objects.
+    if (!fixed) return cure
+    const diff = diffOfFiles(played, openRun(fixed, played.host))
     return { ...cure, diff: diff.filter((line) => !line.startsWith('@@')) }
   },
 

@@ -92,7 +92,7 @@ function statusOf({ setting, faults, before, isRedirected }: BoardProps, { phase
   const { language, budget } = setting
   const strings = PROMISE_STRINGS[language]
   if (phase === 'broken' && faults.length > 0) return strings.youBrokeIt
-  if (before && phase === 'ended') return strings.heldThisTime
+  if (before && phase === 'ended') return faults.length > 0 ? strings.heldThisTime : strings.heldWithoutFault
   if (before) return isRedirected ? strings.similarAttack : strings.sameAttack
   return strings.faultsLeft(budget.max - faults.length)
 }

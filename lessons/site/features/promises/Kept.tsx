@@ -34,7 +34,7 @@ export function Kept({ setting, askRematch, bound, editAction }: KeptProps): JSX
   const { language, budget, panes = [] } = setting
   const strings = PROMISE_STRINGS[language]
   const answer = useAnswer(async () => askRematch?.(), [])
-  const actions = [editAction, setting.sideAction, setting.finalAction]
+  const actions = [editAction ?? setting.sideAction, setting.finalAction]
   const [own, setFaults] = useState<readonly PlannedFault[]>()
   const rematch = own ? undefined : answer.value
   const faults = own ?? rematch?.faults ?? NO_FAULTS

@@ -16,7 +16,7 @@ export interface Setting extends Pick<CardProps, 'language' | 'title' | 'panes' 
   readonly isDormant?: boolean
   /** The reader has learned CEL. */
   readonly showsConditions?: boolean
-  /** A further button beside the editor, and after the promise is kept. */
+  /** A further button beside the editor. It also follows a promise that is kept without a repair. */
   readonly sideAction?: ComponentChildren
   /** The main button after the promise is kept. */
   readonly finalAction?: ComponentChildren

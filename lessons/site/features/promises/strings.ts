@@ -104,6 +104,7 @@ const EN = {
   sameAttack: 'The same attack again',
   similarAttack: 'The attack on another target',
   heldThisTime: 'This time the promise held. Undo lets you try another attack.',
+  heldWithoutFault: 'This time the promise held.',
   guard: (rule: string) => `The promise also requires this: “${rule}”.`,
   repairFailed: 'Repair failed',
   failures: {
@@ -245,6 +246,7 @@ const ZH_CN: typeof EN = {
   sameAttack: '重演同一次攻击',
   similarAttack: '换一个目标重演攻击',
   heldThisTime: '这次承诺守住了。按“撤销”可以换一种攻击试试。',
+  heldWithoutFault: '这次承诺守住了。',
   guard: (rule) => `承诺还要求：“${rule}”。`,
   repairFailed: '修复未通过',
   failures: {
