@@ -2,14 +2,18 @@
 import { isObserver } from '../chinese/own-commands.ts'
 
 const READERS = [
-  /^(cat|ls|grep|head|tail|wc|sort|uniq|cut|tr|awk|jq|echo|printf|seq|sleep|wait|base64|diff|hexdump|od|strings|clear|help|history|pwd)\b/,
+  /^(cat|ls|grep|head|tail|wc|sort(?!.* (-o|--output))|uniq|cut|tr|awk|jq|echo|printf|seq|sleep|wait|base64|diff|hexdump|od|strings|clear|help|history|pwd)\b/,
   /^(env|printenv|id|whoami|hostname|uname|date|ps|df|du|free|stat|readlink|dmesg|journalctl|true|for|done)\b/,
   /^(nc|ping|nslookup|dig|getent|ss|netstat|tcpdump|iptables-save|conntrack -L|iptables.* -[nv]*[LS]|traffic$|cloud$)/,
-  /^(curl|wget)(?![^(]* (-X|-d|--data|-\w*O |-o (?!\/dev\/null)))/,
-  /^(sed(?!.* -i)|find(?!.* -(delete|exec))|sysctl [\w.][^=]*$|mount$|mysql .* -e .SELECT [^;]*$)/,
+  /^curl(?![^(]* (-[a-zA-Z]*([XdOTF]|o(?! ?\/dev\/null))|--(request|data|json|form|upload-file|remote-name|output(?! \/dev\/null))))/,
+  // Unless it is told otherwise, wget saves a file.
+  /^wget(?=.* (-[a-zA-Z]*O ?(-|\/dev\/null)|--spider))(?!.* --(post-|method))/,
+  /^(sed(?!.* (-[a-zA-Z]*i|--in-place))|find(?!.* -(delete|exec))|sysctl [\w.][^=]*$|mount$|mysql .* -e .SELECT [^;]*$)/,
   /^(ip|bridge) (?!.*\b(add|del|delete|set|replace|flush)\b)/,
   /^kubectl (get|describe|logs|events|top|explain|version|diff|wait|kustomize|cluster-info|api-\w+|auth (can-i|whoami))\b/,
-  /^kubectl (rollout (status|history)|config (view|get-|current-)|.*--dry-run|.*--help)/,
+  /^kubectl (rollout (status|history)|config (view|get-|current-))/,
+  // The words after ` -- ` belong to the command of a container.
+  /^kubectl ((?! -- ).)*--(dry-run(?!=none)|help)/,
   /^(helm|podman|docker|crictl|systemctl) (version|search|list|history|status|get|show|template|ps|pods|images|inspect|logs|is-\w+|cat)\b/,
   /^kubeadm (version|certs check-expiration|upgrade plan)|^openssl x509 .*-noout/,
 ]
