@@ -129,6 +129,14 @@ test.each([
   if (expected === 'own') expect(namespaces).not.toContain('shop')
 })
 
+test('a Makefile that calls another with $(MAKE) passes its variables', () => {
+  const files = {
+    Makefile: 'deploy:\n\t$(MAKE) -C ops a NS=shop',
+    'ops/Makefile': 'a:\n\tkubectl apply -f ../k8s -n $(NS)',
+  }
+  expect(summaryOf(files)).toContain('k8s -n shop')
+})
+
 test.each([
   ['make -C ops a NS=shop', 'ops/Makefile', '../k8s'],
   ['make -f deploy.mk a NS=shop', 'deploy.mk', 'k8s'],

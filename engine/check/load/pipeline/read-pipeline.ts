@@ -73,7 +73,7 @@ function filesToRead(
   const direct = new Set(all.filter(isWanted))
   const callsOf = ({ path, type }: PipelineFile): readonly string[] => {
     // A fragment such as `deploy.mk` is included by a Makefile, or named by `make -f`.
-    if (type === 'make') return path.endsWith('.mk') ? ['include ', baseName(path)] : ['make ']
+    if (type === 'make') return path.endsWith('.mk') ? ['include ', baseName(path)] : ['make ', '(MAKE)', '{MAKE}']
     return [baseName(/\/action\.ya?ml$/.test(path) ? parentOf(path) : path)]
   }
   const calls = unique([...direct].filter(({ type }) => /^(?:shell|make|ci)$/.test(type)).flatMap(callsOf)).slice(
