@@ -48,6 +48,8 @@ const MAX_KEPT_REPLICAS = 500
 /** What all applications of a revision have in common. */
 interface SharedFacts {
   readonly snapshot: ClusterSnapshot
+  /** Finds the object of the snapshot that a manifest describes. */
+  readonly findLive: (manifest: Manifest) => Manifest | undefined
   /** The manifests of all applications, by the id of their object. */
   readonly definitions: ReadonlyMap<string, readonly Manifest[]>
   /** The same manifests, decoded. */
@@ -77,7 +79,7 @@ function lacksStorage(claim: Manifest, snapshot: ClusterSnapshot): boolean {
 }
 
 /** A claim that is bound in the real cluster works, also if its class provisions nothing or is gone. A token is not issued again. */
-function asProvided(manifest: Manifest, snapshot: ClusterSnapshot): Manifest {
+function asProvided(manifest: Manifest, { snapshot, findLive }: SharedFacts): Manifest {
   const { object } = manifest
   if (object.type === ACCOUNT_TOKEN_SECRET_TYPE) return withObject(manifest, withoutKey(object, 'type'))
   if (!isBuiltIn(manifest, 'PersistentVolumeClaim')) return manifest
@@ -86,7 +88,7 @@ function asProvided(manifest: Manifest, snapshot: ClusterSnapshot): Manifest {
     (one) => kindOf(one) === 'StorageClass' && nameOf(one) === jsonAtPath(spec, 'storageClassName'),
   )
   // The manifest has lost the name of a provisioned volume by now, so only the live claim shows whether it is bound.
-  const live = sameObjectFinder(liveObjectsOf(snapshot))(manifest)
+  const live = findLive(manifest)
   const isBound = Boolean(jsonAtPath(live?.object, 'spec', 'volumeName'))
   const keepsClass = hasClass || (!isBound && lacksStorage(manifest, snapshot))
   return withObject(manifest, { ...object, spec: keepsClass ? spec : withoutKey(spec, 'storageClassName') })
@@ -106,7 +108,7 @@ function existingObjectsOf(
     .filter(isSimulatedAsExisting)
     .flatMap((live) => (own.has(live) ? keptByApply(live, findNext(live)) : asDeployed(live, shared)))
   const newNamespaces = shared.newNamespaces.filter((one) => !findNext(one))
-  return objectsRelevantTo(manifests, [...candidates, ...newNamespaces]).map((one) => asProvided(one, shared.snapshot))
+  return objectsRelevantTo(manifests, [...candidates, ...newNamespaces]).map((one) => asProvided(one, shared))
 }
 
 function admissionObjectsOf(
@@ -232,6 +234,7 @@ export function withLiveClusters(
   const manifests = deployed.flatMap((application) => application.manifests)
   const findLive = sameObjectFinder(liveObjectsOf(snapshot))
   const shared: SharedFacts = {
+    findLive,
     snapshot,
     definitions: groupBy(manifests, objectIdOf),
     deployed: indexManifests(manifests),

@@ -2,8 +2,8 @@
  * Chooses the risks that the short report of `kubefold risks` lists, because it has to fit a screen.
  *
  * A measured risk is one whose harm an experiment has shown for the manifests as they are, such as an outage during a drain. The other
- * risks have a condition that the manifests do not decide, such as "if /healthz of web calls db". Measured risks are always listed, and
- * the others as far as there is room.
+ * risks have a condition that the manifests do not decide, such as "if /healthz of web calls db". Each shown entry that begins with a
+ * measured risk or with data loss is listed. Other risks follow as far as there is room.
  */
 import { seconds } from '../../../std/time.ts'
 import type { Harm, Risk, RiskReport } from '../../model/risks/risk-report.ts'

@@ -4,7 +4,8 @@
  *
  * kubefold cannot see which port an image listens on. But if the base worked, the same image with the same settings still listens where
  * it did. So two changes are errors:
- * - A probe or a `targetPort` moves from 8080 to 8081, and nothing else changes.
+ * - A probe or a `targetPort` moves from 8080 to 8081, which the base does not mention, while a `containerPort`, a setting, or another
+ *   probe or Service still names 8080.
  * - A setting such as `PORT` moves from 8080 to 8081, and the probe or the `targetPort` stays behind.
  *
  * A port may move together with the image, an argument, a variable, a ConfigMap or a Secret. Declaring the new port under `ports` says
