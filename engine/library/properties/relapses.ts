@@ -1,8 +1,12 @@
 /**
- * Keeps a predicate's `eventually` from passing on a truth that is left over from before a step or a fault. If the cluster's reaction makes
- * it false, that is a relapse, and it has its `within` to become true again.
+ * Keeps the library's `eventually` from passing on something that was true only because the cluster had not yet reacted.
  *
- * The property is watched until the cluster has reacted, which takes at least `REACTION_TIME`.
+ * For example, a test releases an image that does not exist, and expects that eventually all Pods are ready. Just after the step, they
+ * still are, because the Deployment's controller has not yet created the new Pod. A moment later the property turns false. That is called
+ * a relapse, and the property then has its time `within` to become true again.
+ *
+ * So a property that holds after the last step is watched until the cluster has reacted, which takes at least `REACTION_TIME`. Checks
+ * follow the same rule, in `engine/check/checks/run/freshness.ts`.
  */
 
 import type { World } from '../../cluster/world.ts'
@@ -29,6 +33,7 @@ export interface RelapseWatch {
   readonly finish: (world: World) => readonly PropertyViolation[]
 }
 
+/** @param covered The names of the properties that have been false at least once. This adds to it. */
 function watchProperty(
   property: Eventually,
   statesBefore: readonly World[],
@@ -37,28 +42,43 @@ function watchProperty(
 ): RelapseWatch {
   const { within } = property
   const holds = (world: World): boolean => property.check(world).length === 0
+  // Its `since` is the time at which the property turned false, for as long as it stays false.
   const monitor = newMonitor({ is: 'when', within }, start.now)
+  /** Undefined once the cluster has finished reacting. */
   let reaction: Reaction | undefined = reactionTo(start)
-  let late: World | undefined
-  const latest = reactionUntil(reaction.limit + within)
-  const see = (world: World): boolean => {
-    if (late || (!reaction && monitor.since === undefined)) return false
+  /** The state in which the property had been false for longer than `within`. */
+  let overdueState: World | undefined
+  const longestWatch = reactionUntil(reaction.limit + within)
+
+  function see(world: World): boolean {
+    const hasSettled = !reaction && monitor.since === undefined
+    if (overdueState || hasSettled) return false
     const isTrue = holds(world)
     if (!isTrue) covered.add(property.eventually)
+    // Nothing changes until the next fact, so the monitor is told of both ends of that period.
     const lastsUntil = (nextDue(world.agenda) ?? Number.POSITIVE_INFINITY) - 1
     observe(monitor, world.now, isTrue)
-    if (observe(monitor, lastsUntil, isTrue, true)) late = world
+    const isOverdue = observe(monitor, lastsUntil, isTrue, true)
+    if (isOverdue) overdueState = world
     reaction &&= reactionAfter(reaction, world, lastsUntil)
-    return !late
+    return !overdueState
   }
-  const wasLeftOver = (falseAt: Millis): boolean =>
-    (falseAt <= start.now + CONTROLLER_TIME && hasOutdatedStatus(start)) ||
-    statesBefore.toReversed().some((before) => wouldHaveLasted(before, falseAt, holds))
-  const finish = (world: World): readonly PropertyViolation[] => {
-    firstStateWithout(world, latest, see)
-    if (!late || !wasLeftOver(monitor.since!)) return []
-    return pendingViolations(property, late).map((violation) => ({ ...violation, at: monitor.since! + within }))
+
+  /** A property may also turn false by itself, as when a Job ends. That is no relapse. */
+  function isCausedByStep(falseAt: Millis): boolean {
+    const controllersWereBehind = falseAt <= start.now + CONTROLLER_TIME && hasOutdatedStatus(start)
+    return controllersWereBehind || statesBefore.toReversed().some((before) => wouldHaveLasted(before, falseAt, holds))
   }
+
+  function finish(world: World): readonly PropertyViolation[] {
+    // This runs a copy of the cluster, and shows `see` each state until it returns false.
+    firstStateWithout(world, longestWatch, see)
+    if (!overdueState) return []
+    const falseAt = monitor.since!
+    if (!isCausedByStep(falseAt)) return []
+    return pendingViolations(property, overdueState).map((violation) => ({ ...violation, at: falseAt + within }))
+  }
+
   return { see, finish }
 }
 
