@@ -87,3 +87,14 @@ test.each([
 ])('the objection to removing spec.replicas from the base of an overlay %s', (_title, replicas, others, expected) => {
   expect(objectionTo('application', [running(replicas), ...others], [workload(), ...others])).toContain(expected)
 })
+
+test('a single instance may get the strategy Recreate that a Check needs, but no second replica', () => {
+  const settings = { images: [{ match: '*', mustBeSingle: true }] }
+  const objectionToOwn = (spec) => {
+    const [before, after] = [{ replicas: 1 }, spec].map((one) => targetOf([workload({ spec: one })], { settings }))
+    const reached = { source: { name: 'app' }, before, after }
+    return objectionOf(reached, { type: 'check' }, [reached])
+  }
+  expect(objectionToOwn({ replicas: 1, strategy: { type: 'Recreate' } })).toBeUndefined()
+  expect(objectionToOwn({ replicas: 2 })).toContain('single instance')
+})

@@ -2,12 +2,14 @@
  * Judges the workloads that a patch reaches besides the one that it was made for, as an edit of a base reaches every overlay. No trial
  * can show that a second copy of a program corrupts its data, so the catalogue must allow the change for each of them.
  */
+
 import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
-import type { RemedyName } from '../../model/results/fix-result.ts'
+import { REMEDY_NAMES, type RemedyName } from '../../model/results/fix-result.ts'
 import { declinedFor } from '../remedies/declined.ts'
 import { deploymentHarmOf } from '../remedies/deployment-harm.ts'
 import { budgetsOf, minReplicasOf } from '../remedies/related-objects.ts'
 import { type Target, titleOfTarget } from '../remedies/remedy.ts'
+import { isRecreated } from '../remedies/single-instance.ts'
 import type { Subject, WorkloadSource } from './subject.ts'
 
 export interface ReachedWorkload {
@@ -67,11 +69,17 @@ export function objectionOf(
   intended: readonly ReachedWorkload[] = [],
 ): string | undefined {
   const { source, before, after } = reached
-  const declined = declinedFor(judgedTarget(before, fixed)).find(({ remedy }) => {
-    const aspectOf = remedy && GUARDED[remedy]
-    return !remedy || (aspectOf !== undefined && !jsonEquals(aspectOf(before), aspectOf(after)))
-  })
   const isIntended = intended.some((one) => jsonEquals(stateOf(one.after), stateOf(after)))
+  const changesGuarded = (remedy: RemedyName): boolean => {
+    // The catalogue guards the strategy so that no second copy runs, and `Recreate` never starts one.
+    if (remedy === 'strategy' && isIntended && isRecreated(after)) return false
+    const aspectOf = GUARDED[remedy]
+    return aspectOf !== undefined && !jsonEquals(aspectOf(before), aspectOf(after))
+  }
+  // A decline without a remedy is about a single instance. It forbids every change that was made for another workload.
+  const declined = declinedFor(judgedTarget(before, fixed)).find(({ remedy }) =>
+    remedy ? changesGuarded(remedy) : !isIntended || REMEDY_NAMES.some(changesGuarded),
+  )
   const reason = (isIntended ? undefined : deploymentHarmOf(reached)) ?? declined?.message
   return reason && `the patch also changes ${source.name}, where ${reason}`
 }
