@@ -1,6 +1,7 @@
 /** What the part `diagnosis` provides. */
 export { isFault, isTransient } from './causes/lookup.ts'
 export { diagnose } from './diagnose.ts'
+export { randomFunctionIn } from './lookup/random-templates.ts'
 export { observationsOf } from './observations/observations.ts'
 export { proposalsFor } from './remedies/proposals.ts'
 export { foreignPodLink } from './requests/ports.ts'

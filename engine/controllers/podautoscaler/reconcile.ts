@@ -6,7 +6,6 @@
 
 import type { HorizontalPodAutoscaler, MetricStatus } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
 import { timestamp } from '../../std/time.ts'
 import { eventSpec, requestCommand } from '../requests.ts'
 import {
@@ -19,7 +18,6 @@ import {
 import { computeReplicasForMetric, isFailed, type MetricResult } from './metric.ts'
 import { isErrorMessage } from './metrics-client.ts'
 import { type SelectedPods, type SyncFailure, selectPods } from './pod-selector.ts'
-import type { Tolerances } from './replica-calculator.ts'
 import {
   type ConditionType,
   type HpaSync,
@@ -30,8 +28,7 @@ import {
   withWarning,
 } from './sync.ts'
 import { type ScaleTarget, targetOf } from './target.ts'
-
-const DEFAULT_TOLERANCE = 0.1
+import { tolerancesOf } from './tolerances.ts'
 
 interface Rescaling {
   readonly from: number
@@ -80,13 +77,6 @@ interface MetricsRecommendation {
   readonly replicas: number
   readonly metricName: string
   readonly metrics: readonly MetricStatus[]
-}
-
-const toleranceOf = (amount: string | undefined): number =>
-  amount === undefined ? DEFAULT_TOLERANCE : milliValueOfQuantity(quantityOf(amount)) / 1000
-
-export function tolerancesOf({ behavior }: HorizontalPodAutoscaler['spec']): Tolerances {
-  return { up: toleranceOf(behavior?.scaleUp?.tolerance), down: toleranceOf(behavior?.scaleDown?.tolerance) }
 }
 
 const UNKNOWN: MetricStatus = { type: '' }

@@ -9,7 +9,7 @@ import { advise } from './advise.ts'
 
 const WEB = 'Deployment default/web'
 
-function advised(type, script, web = {}, detail = 'replicas') {
+function advised(type, script, web = {}, detail = 'replicas', ofRoot = {}) {
   const manifests = manifestsOf([
     workload(web),
     service(),
@@ -32,6 +32,7 @@ function advised(type, script, web = {}, detail = 'replicas') {
     field: [detail],
     cure: { en: 'Correct the probe.' },
     outage: { cause: { type }, subject: WEB },
+    ...ofRoot,
   }
   const { advice } = advise({
     lastingFaultOf: () => undefined,
@@ -109,4 +110,31 @@ test('replicas that only hide the cause are not advised', () => {
 test('another remedy takes the place of replicas that hide the cause', () => {
   const { summaries } = advised('single-replica', ({ replicas, sleep }) => replicas > 1 || sleep > 0, {}, 'lifecycle')
   expect(summaries).toEqual([sleepOf(5)])
+})
+
+const setting = (field, value) => ({
+  type: 'set',
+  target: { resource: 'deployments.apps', kind: 'Deployment', namespace: 'default', name: 'web' },
+  path: ['spec', field],
+  value,
+})
+
+const advisedOnEdits = (edits, passes, ofRoot = {}) =>
+  advised('probe-times-out', () => passes, { spec: { replicas: 2 } }, 'minReadySeconds', {
+    outage: undefined,
+    edits,
+    ...ofRoot,
+  })
+
+test('the cure of any cause is withheld once its edit has failed, except for what goes beyond the edit', () => {
+  const edits = [[setting('minReadySeconds', 5)]]
+  const { text, notes } = advisedOnEdits(edits, false)
+  expect([text, notes]).toEqual([undefined, [expect.stringContaining('minReadySeconds: 5')]])
+  expect(advisedOnEdits(edits, false, { furtherCure: { en: 'Change the program.' } }).text).toBe('Change the program.')
+})
+
+test('an edit that changes nothing is left out of a fix', () => {
+  const { text } = advisedOnEdits([[setting('replicas', 2), setting('minReadySeconds', 5)]], true)
+  expect(text).toContain('minReadySeconds: 5')
+  expect(text).not.toContain('replicas')
 })

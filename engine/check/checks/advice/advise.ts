@@ -12,6 +12,9 @@
  * if a step gets its object from a chart or a kustomization. Nor can advice about the program, its clients or the
  * nodes.
  *
+ * What has failed is not suggested again in other words: once an edit of the cause has failed, the sentence with which
+ * the cause describes its cure is withheld, except for its `furtherCure`.
+ *
  * A Check gets this advice even without `--find-fixes`. Only the failed run is repeated, so the user should run the
  * whole Check again after the edit.
  */
@@ -78,26 +81,6 @@ export interface Advised {
 /** The most sets that are tried besides the edits of the cause, and the most replays in all, with those that drop what a passing set does not need. */
 const MAX_SETS = 4
 const MAX_REPLAYS = 8
-
-/** The cure of these causes only puts their edits into words. That of any other may offer more, such as a second field to examine. */
-const CURE_REPEATS_EDITS: readonly RunCause['type'][] = [
-  'autoscaler-counts-start-up',
-  'autoscaler-flaps',
-  'autoscaler-range',
-  'backoff-limit-too-low',
-  'budget-keeps-unhealthy-pod',
-  'claim-not-retained',
-  'host-network',
-  'job-blocks-schedule',
-  'lax-budget',
-  'never-restarted',
-  'ordered-start',
-  'overlapping-jobs',
-  'replaced-while-terminating',
-  'rollout-overlap',
-  'spread-counts-old-pods',
-  'unready-addresses-published',
-]
 
 const changesOf = (set: CandidateSet): readonly ObjectChange[] => set.flatMap(({ changes }) => changes)
 
@@ -237,10 +220,8 @@ function failedChangesOf({ sets, replays }: Search): CandidateSet {
 }
 
 /** Whether the sentence with which the cause describes its cure stands for one of the changes that have failed. */
-const isCureAmong = (failed: CandidateSet, { type }: RunCause, mainLead: Lead): boolean =>
-  failed.some(({ remedy }) =>
-    remedy === 'edit' ? CURE_REPEATS_EDITS.includes(type) : remedy === mainLead.remedies?.[0],
-  )
+const isCureAmong = (failed: CandidateSet, mainLead: Lead): boolean =>
+  failed.some(({ remedy }) => remedy === 'edit' || remedy === mainLead.remedies?.[0])
 
 /** Makes the advice if no set has passed: what is still worth trying, what has failed, and what is withheld. */
 function adviceWithoutPassingSet({ cause: { root } }: AdviceRequest, search: Search): Choice {
@@ -256,12 +237,12 @@ function adviceWithoutPassingSet({ cause: { root } }: AdviceRequest, search: Sea
 
   // Only the manifests of the steps show whether a scale-down was meant, so the lead knows that better than the cause.
   const suggestion = (root.type === 'scaled-down' && mainLead.suggestion) || root.cure?.en
-  const wouldRepeatOtherAdvice = untried.length > 0 || declined.length > 0 || isCureAmong(failed, root, mainLead)
+  const wouldRepeatOtherAdvice = untried.length > 0 || declined.length > 0 || isCureAmong(failed, mainLead)
   const advice = {
     untried: untried.map(advisedChangeOf),
     failed: failedRemedies.map(advisedChangeOf),
     declined,
-    suggestion: wouldRepeatOtherAdvice && !mainLead.suggestion ? undefined : suggestion,
+    suggestion: wouldRepeatOtherAdvice && !mainLead.suggestion ? root.furtherCure?.en : suggestion,
   }
   return { remedies: untried, failedRemedies, advice }
 }

@@ -97,15 +97,15 @@ function catalogueLeadFor(change: ObjectChange, targets: readonly Target[]): Lea
 
 /**
  * One lead for each of the alternative lists of edits that the cause proposes. A list counts only if all of it can be
- * applied.
+ * applied. An edit that changes nothing is left out.
  */
 function editLeads(request: LeadRequest, targets: readonly Target[]): readonly Lead[] {
   const { cause, manifests, settings } = request
   const secrets = secretsOf({ manifests: [...manifests, ...(settings.appliedInSteps ?? [])] })
   return (cause.root.edits ?? []).flatMap((edits) => {
-    const changes = edits.flatMap((edit) => changeOfEdit(edit, request) ?? [])
-    if (changes.length === 0 || changes.length < edits.length) return []
-    if (changes.some(addsAddress) || changes.every(changesNothing)) return []
+    const applicable = edits.flatMap((edit) => changeOfEdit(edit, request) ?? [])
+    const changes = applicable.filter((change) => !changesNothing(change))
+    if (changes.length === 0 || applicable.length < edits.length || changes.some(addsAddress)) return []
     const ofCatalogue = changes.map((change) => catalogueLeadFor(change, targets)).find(Boolean)
     const isSkipped = settings.skipped?.some((name) => changes.map(remedyOfChange).includes(name))
     return ofCatalogue ?? (isSkipped ? [] : { edit: remedyOfEdits(changes, secrets) })

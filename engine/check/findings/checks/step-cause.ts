@@ -83,6 +83,13 @@ function isBlockedDrain({ output }: CommandTranscript): boolean {
   return podsIn(output.slice(-MAX_OUTPUT_LINES), 'global timeout reached').some((pod) => refused.includes(pod))
 }
 
+function failedCommandFix(transcript: CommandTranscript): string {
+  if (isBlockedDrain(transcript)) return BLOCKED_DRAIN_FIX
+  if (transcript.output.slice(-MAX_OUTPUT_LINES).some((line) => line.includes('Read-only file system')))
+    return 'The container cannot write there. Mount a writable volume at that path, without `readOnly: true`.'
+  return 'Correct the command, or set `mayFail: true` on the step if it is allowed to fail.'
+}
+
 export const checkStepTitle = ({ stepName, stepNumber }: Pick<StepTranscript, 'stepName' | 'stepNumber'>): string =>
   stepName === undefined ? `step ${stepNumber}` : `step "${stepName}"`
 
@@ -129,12 +136,7 @@ export function describeStepCause(cause: StepCause): CheckProblemText {
   const text = (message: string, fix: string) => checkProblemText(message, fix, transcriptLines(cause))
   switch (cause.type) {
     case 'command-failed':
-      return text(
-        `${checkStepTitle(cause)} failed with exit code ${cause.exitCode}`,
-        isBlockedDrain(cause)
-          ? BLOCKED_DRAIN_FIX
-          : 'Correct the command, or set `mayFail: true` on the step if it is allowed to fail.',
-      )
+      return text(`${checkStepTitle(cause)} failed with exit code ${cause.exitCode}`, failedCommandFix(cause))
     case 'failed-without-refusal':
       return text(
         `${checkStepTitle(cause)} failed at something that the API server did not refuse`,

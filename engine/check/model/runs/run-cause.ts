@@ -24,6 +24,8 @@ export interface RunCause {
   readonly effect?: Sentence | undefined
   /** Neither this advice nor the remedies below have been tried. */
   readonly cure?: Sentence | undefined
+  /** The part of `cure` that no edit or remedy stands for, and that therefore still holds when those have failed. */
+  readonly furtherCure?: Sentence
   /** It selects remedies of the catalogue. */
   readonly outage?: IncidentCause
   /** How many replicas `object` needs. That is no edit, because the catalogue withholds replicas from some workloads. */

@@ -27,6 +27,8 @@ export interface ObservedUtilization {
   readonly resource: string
   readonly highest: number
   readonly target: number
+  /** Set if `highest` is above the target, but within the autoscaler's tolerance, which is this percentage of the target. */
+  readonly tolerance?: number
 }
 
 /** Why a HorizontalPodAutoscaler did not relieve an overload. */
@@ -50,6 +52,9 @@ interface WarmingUp {
 export type ScalingCause = ReplicasReset
 
 export type ScalingTrafficCause = ScaledDown | AutoscalerLimit | ScaledUpLate | WarmingUp
+
+const toleratedUtilizationOf = (utilizations: readonly ObservedUtilization[] = []): ObservedUtilization | undefined =>
+  utilizations.find(({ tolerance }) => tolerance !== undefined)
 
 export const SCALING_CAUSES: ScenarioDefinitions<ScalingCause> & TrafficDefinitions<ScalingTrafficCause> = {
   'replicas-reset': {
@@ -111,14 +116,30 @@ export const SCALING_CAUSES: ScenarioDefinitions<ScalingCause> & TrafficDefiniti
   },
 
   'autoscaler-idle': {
-    en: ({ autoscaler }, { of, titled }) => ({
-      reason: `the metric that ${its('autoscaler', of)} watches stays below its target during the overload, so it adds no Pods`,
-      fix: `Let ${titled(autoscaler)} scale on a metric that rises with this load, such as requests per second, or lower its target.`,
-    }),
-    'zh-cn': (_, { workload }) => ({
-      statement: `过载期间，${workload}的自动扩缩器所用的指标一直低于目标值，因此没有扩容。`,
-      fix: '降低目标值，或改用随负载上升的指标。',
-    }),
+    en({ autoscaler, utilizations }, { of, titled }) {
+      const tolerated = toleratedUtilizationOf(utilizations)
+      if (tolerated)
+        return {
+          reason: `${its('autoscaler', of)} adds no Pods, because the utilization stays within the tolerance of ${tolerated.tolerance}% around its target, \`averageUtilization: ${tolerated.target}\``,
+          fix: `Lower \`averageUtilization\` in ${titled(autoscaler)}, so that busy Pods exceed it by more than the tolerance.`,
+        }
+      return {
+        reason: `the metric that ${its('autoscaler', of)} watches stays below its target during the overload, so it adds no Pods`,
+        fix: `Let ${titled(autoscaler)} scale on a metric that rises with this load, such as requests per second, or lower its target.`,
+      }
+    },
+    'zh-cn'({ utilizations }, { workload }) {
+      const tolerated = toleratedUtilizationOf(utilizations)
+      if (tolerated)
+        return {
+          statement: `${workload}的利用率与目标值\`averageUtilization: ${tolerated.target}\`的偏差一直在${tolerated.tolerance}%的容差之内，因此自动扩缩器没有扩容。`,
+          fix: '调低`averageUtilization`，让繁忙Pod的利用率超出目标值的幅度大于容差。',
+        }
+      return {
+        statement: `过载期间，${workload}的自动扩缩器所用的指标一直低于目标值，因此没有扩容。`,
+        fix: '降低目标值，或改用随负载上升的指标。',
+      }
+    },
     names: { risks: [{ name: 'capacity' }] },
   },
 

@@ -7,6 +7,8 @@ export type ConfigurationCause = Readonly<
   | { type: 'config-changed-in-place'; configMap: string }
   | { type: 'new-config-unused'; workload: NamedObject; newConfig: NamedObject; oldConfig: NamedObject }
   | { type: 'leftover-files'; mountPath: string }
+  | { type: 'read-only-mount'; workload: NamedObject; mountPath: string; path: string }
+  | { type: 'value-regenerated'; object: NamedObject; templateFunction: string }
 >
 
 export const CONFIGURATION_CAUSES = {
@@ -39,6 +41,27 @@ export const CONFIGURATION_CAUSES = {
     'zh-cn': ({ mountPath }) => ({
       statement: `第一次启动是正常的，但挂载在${code(mountPath)}的卷在重启后仍然存在，崩溃的容器留下的文件也还在。`,
       fix: '不要把锁文件之类的内容放在该卷上，或让程序在启动时清理它们。',
+    }),
+  },
+  'read-only-mount': {
+    en: ({ workload, mountPath, path }) => ({
+      statement: `${named(workload)} mounts ${code(mountPath)} with \`readOnly: true\`, so a step could not write ${code(path)}.`,
+      fix: 'Remove `readOnly` from that item of `volumeMounts`.',
+    }),
+    'zh-cn': ({ workload, mountPath, path }) => ({
+      statement: `${named(workload)}挂载${code(mountPath)}时设置了\`readOnly: true\`，因此一个步骤无法写入${code(path)}。`,
+      fix: '从`volumeMounts`的这一项中去掉`readOnly`。',
+    }),
+    remedyValues: () => [undefined],
+  },
+  'value-regenerated': {
+    en: ({ object, templateFunction }) => ({
+      statement: `The template of ${named(object)} calls ${code(templateFunction)}, which generates a new value at each \`helm upgrade\`.`,
+      fix: 'Let the template read the existing object with `lookup`, and generate a value only if there is none. Or set the value in the values of the chart.',
+    }),
+    'zh-cn': ({ object, templateFunction }) => ({
+      statement: `${named(object)}的模板调用了${code(templateFunction)}，每次\`helm upgrade\`都会生成新的值。`,
+      fix: '让模板用`lookup`读取现有的对象，只在它不存在时才生成新值；或者在Chart的values中指定该值。',
     }),
   },
 } satisfies Definitions<ConfigurationCause>

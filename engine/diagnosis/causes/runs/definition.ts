@@ -21,7 +21,8 @@
  *     },
  *
  * The checker prints the statement, and repeats the run with the field set to `Forbid`. If the run then passes, that edit is the advice.
- * Otherwise the checker may show `fix`, as a suggestion.
+ * If the run still fails, the checker says so, and withholds `fix`, which would only suggest the same again. It shows `fix` as a suggestion
+ * if there was nothing to try.
  *
  * Write the Chinese without spaces around Latin words and code, because the checker adds them. Only the checker may import this folder, so
  * that a lesson does not download these texts with the diagnosis.
@@ -44,6 +45,8 @@ export type Definition<Described, Name = string> = Readonly<Record<Language, (ca
   readonly effect?: Readonly<Record<Language, string>>
   /** The values to try in the blamed field, one at a time and the likeliest first. `undefined` removes the field. */
   readonly remedyValues?: (cause: Described) => readonly unknown[]
+  /** `fix` asks for something that no trial makes, such as a change of the program, so it is still shown when the trials have failed. */
+  readonly hasFurtherAdvice?: true
 }
 
 /** The definitions of a group of causes, by type. */

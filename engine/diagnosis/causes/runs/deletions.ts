@@ -7,6 +7,7 @@ export type DeletionCause = Readonly<
   | { type: 'object-deleted'; object: NamedObject; owner: NamedObject | undefined; isDeletedByStep: boolean }
   | { type: 'deleted-by-script'; object: NamedObject; scriptPod: string }
   | { type: 'workload-deleted'; workload: NamedObject }
+  | { type: 'hook-recreated'; object: NamedObject }
   | { type: 'claim-not-retained'; statefulSet: NamedObject; claim: NamedObject; policy: 'whenScaled' | 'whenDeleted' }
 >
 
@@ -41,6 +42,17 @@ export const DELETION_CAUSES = {
       statement: `一个步骤删除了${named(workload)}，它的Pod也随之被删除。`,
       fix: '在该步骤之前，先等待替代它的工作负载就绪。',
     }),
+  },
+  'hook-recreated': {
+    en: ({ object }) => ({
+      statement: `${named(object)} has the annotation \`helm.sh/hook\`. Helm does not update a hook in place: each upgrade deletes the object, and creates it again.`,
+      fix: 'Remove that annotation, so that Helm manages the object as a part of the release.',
+    }),
+    'zh-cn': ({ object }) => ({
+      statement: `${named(object)}带有注解\`helm.sh/hook\`。Helm不会原地更新钩子（hook）：每次升级都会先删除该对象，再重新创建。`,
+      fix: '去掉该注解，让Helm把该对象作为Release的一部分来管理。',
+    }),
+    remedyValues: () => [undefined],
   },
   'claim-not-retained': {
     en: ({ statefulSet, claim, policy }) => ({

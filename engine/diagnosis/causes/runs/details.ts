@@ -11,6 +11,14 @@ export type Detail = Readonly<
   | { type: 'changed-by-step' }
   | { type: 'outlasts-rollout' }
   | { type: 'exits-after-each-restart' }
+  | {
+      type: 'stuck-after-restart'
+      container: string
+      port: number
+      runningSeconds: number
+      logLine: string | undefined
+    }
+  | { type: 'probe-never-runs' }
   | { type: 'drain-cannot-evict'; pod: string }
   | { type: 'pods-serve-webhook' }
   /** `setting` is a `nodeSelector` or an affinity, with its value. */
@@ -33,6 +41,24 @@ export const DETAILS = {
   'exits-after-each-restart': {
     en: () => ({ statement: 'The container exits again after each restart.' }),
     'zh-cn': () => ({ statement: '容器每次重启后都会再次退出。' }),
+  },
+  'stuck-after-restart': {
+    en: ({ container, port, runningSeconds, logLine }) => ({
+      statement: englishParagraph(
+        `Container ${code(container)} was restarted after the crash, but ${runningSeconds} seconds later its program still does not listen on port ${port}.`,
+        logLine !== undefined && `Its log ends with ${code(logLine)}.`,
+      ),
+    }),
+    'zh-cn': ({ container, port, runningSeconds, logLine }) => ({
+      statement: chineseParagraph(
+        `容器${code(container)}崩溃后已被重启，但${runningSeconds}秒之后，它的程序仍未监听端口${port}。`,
+        logLine !== undefined && `它的最后一行日志是${code(logLine)}。`,
+      ),
+    }),
+  },
+  'probe-never-runs': {
+    en: () => ({ statement: 'The kubelet therefore never runs that probe, and does not notice the hang.' }),
+    'zh-cn': () => ({ statement: '因此kubelet从不执行该探针，也就发现不了容器已经卡住。' }),
   },
   'drain-cannot-evict': {
     en: ({ pod }) => ({ statement: `The drain cannot evict ${code(pod)}.` }),

@@ -13,6 +13,7 @@ export type RequestCause = Readonly<
   | { type: 'ready-while-starting'; pod: string; port: number; hasProbe: boolean }
   | { type: 'ready-without-probe'; pod: string }
   | { type: 'grace-period-too-short'; workload: NamedObject; graceSeconds: number }
+  | { type: 'exits-on-sigterm'; workload: NamedObject; graceSeconds: number }
   | { type: 'target-port-changed'; service: NamedObject; from: number | string; to: number | string | undefined }
   | { type: 'dns-outage' }
   | { type: 'slow-network' }
@@ -103,6 +104,18 @@ export const REQUEST_CAUSES = {
       fix: '让宽限期长于回调与最慢请求的耗时之和。如果程序收到SIGTERM就立即退出，请用`preStop`休眠等待请求完成。',
     }),
     remedyValues: ({ graceSeconds }) => EXTRA_GRACE_SECONDS.map((extra) => graceSeconds + extra),
+  },
+  'exits-on-sigterm': {
+    reportedAs: 'grace-period-too-short',
+    en: ({ workload, graceSeconds }) => ({
+      statement: `The program of ${named(workload)} exits after SIGTERM while it still has requests, before its grace period of ${graceSeconds} seconds is over.`,
+      fix: 'Let the program handle SIGTERM: it should finish its requests and close its keep-alive connections before it exits. If it does that already, state `onSigterm: drain` in its rule under `images`.',
+    }),
+    'zh-cn': ({ workload, graceSeconds }) => ({
+      statement: `${named(workload)}的程序收到SIGTERM后，还有请求没处理完就退出了，此时${graceSeconds}秒的宽限期尚未结束。`,
+      fix: '让程序处理SIGTERM：先完成请求并关闭长连接，然后再退出。如果它已经这样做了，请在`images`下它的规则中写明`onSigterm: drain`。',
+    }),
+    hasFurtherAdvice: true,
   },
   'target-port-changed': {
     en: ({ service, from, to }) => ({

@@ -46,6 +46,11 @@ test.each([
     { history: [version(0, reading(20)), version(110_000, reading(10))] },
     { utilizations: [{ resource: 'cpu', highest: 20, target: 60 }] },
   ],
+  [
+    'is within its tolerance',
+    { history: [version(0, reading(65))] },
+    { utilizations: [{ highest: 65, tolerance: 10 }] },
+  ],
   ['scaled up long before', { events: [scaled(39_999)] }, { type: 'autoscaler-idle' }],
   [
     'scaled down, or another workload up',

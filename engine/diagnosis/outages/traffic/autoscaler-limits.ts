@@ -3,6 +3,7 @@
 import { keyOf } from '../../../api/object.ts'
 import { scaleTargetTitle } from '../../../api/scale-target.ts'
 import type { HorizontalPodAutoscaler } from '../../../api/types.generated.ts'
+import { tolerancesOf } from '../../../controllers/podautoscaler/tolerances.ts'
 import { conditionOf } from '../../../kinds/core/pod/pod-state.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import type { ObservedUtilization } from '../../causes/outages/scaling.ts'
@@ -18,13 +19,18 @@ const REACTION_TIME: Millis = minutes(1)
 
 function observedUtilizations(versions: readonly AutoscalerVersion[]): readonly ObservedUtilization[] {
   const readings = versions.flatMap(({ autoscaler }) => autoscaler.status?.currentMetrics ?? [])
-  return (versions.at(-1)!.autoscaler.spec.metrics ?? []).flatMap(({ resource }) => {
+  const { spec } = versions.at(-1)!.autoscaler
+  const { up } = tolerancesOf(spec)
+  return (spec.metrics ?? []).flatMap(({ resource }) => {
     const target = resource?.target.averageUtilization
     if (!resource || target === undefined) return []
     const values = readings
       .filter((reading) => reading.resource?.name === resource.name)
       .flatMap((reading) => reading.resource?.current.averageUtilization ?? [])
-    return values.length > 0 ? { resource: resource.name, highest: Math.max(...values), target } : []
+    if (values.length === 0) return []
+    const highest = Math.max(...values)
+    const isTolerated = highest > target && highest / target <= 1 + up
+    return { resource: resource.name, highest, target, ...(isTolerated && { tolerance: Math.round(up * 100) }) }
   })
 }
 

@@ -53,7 +53,9 @@ function blockedPodCauses(incident: Incident, stages: readonly WorkloadStage[]):
 
 function autoscalerCauses({ incident, stages }: Failure): Causes {
   const idle = lastStageOfType(stages, 'autoscaler-idle')
-  const missesLoad = idle?.utilizations.length && idle.utilizations.every(({ highest, target }) => highest <= target)
+  const missesLoad =
+    idle?.utilizations.length &&
+    idle.utilizations.every(({ highest, target, tolerance }) => highest <= target || tolerance)
   return [
     lastStageOfType(stages, 'autoscaler-inactive'),
     missesLoad ? idle : undefined,

@@ -45,6 +45,7 @@ test.each([
   ['stuck-server', 'no-startup-probe', true, /liveness probe .* restarts the container/],
   ['one-crash-one-restart', 'misspelt-script', true, /needs the file `.app.run.sh`/],
   ['typo-in-the-settings', 'no-web-server', true, /Service `web`: No Pod is present/],
+  ['orders-survive', 'read-only', false, /mounts `.var.lib.orders` with `readOnly: true`/],
   ['orders-survive', 'no-replicas', false, /A command fails/],
 ])('%s with %s has no counterexample, and is played all the same', (name, mistake, isInstallation, reason) => {
   const { task, mistakes } = folderOf(name)
@@ -77,6 +78,9 @@ test.each([
 
 test.each([
   ['stuck-server', 'slow-liveness-probe', /does not restart the container in time/, /不能及时重启/],
+  ['stuck-server', 'never-restarted', /has `restartPolicy: Never`/, /设置了 `restartPolicy: Never`/],
+  ['stuck-server', 'unknown-port-name', /port name `web`, but the container has no port/, /使用了端口名 `web`/],
+  ['one-crash-one-restart', 'wait-for-the-lock', /does not listen on port 80.*log ends with `waiting`/, /`waiting`/],
   ['stuck-server', 'wrong-port', /checks port `9999`, but the program listens on port `80`/, /监听的是端口 `80`/],
   ['stuck-server', 'wrong-port-after-startup', /`8080`, but the program listens on port `80`/, /监听的是端口 `80`/],
   [

@@ -127,6 +127,8 @@ const FIXES: Patterns = {
     '如果它确实存在，请在 kubefold.yaml 的 `images` 下描述它。',
   'Align this line with the other keys or list items of its parent, and check its quotes.':
     '请让这一行与同级的其他键或列表项对齐，并检查引号。',
+  'The container cannot write there. Mount a writable volume at that path, without `readOnly: true`.':
+    '容器无法写入该位置。请在该路径挂载可写的卷，并且不要设置 `readOnly: true`。',
   'Correct the command, or set `mayFail: true` on the step if it is allowed to fail.':
     '请改正命令；如果允许这一步失败，请为它设置 `mayFail: true`。',
   'If it is created elsewhere, add "{}" to cluster.assume in kubefold.yaml.':

@@ -14,7 +14,8 @@ import { autoscaledCause, endlessChangeCause, loweredReplicasCause } from './con
 import { deletedObjectCause, deletedWorkloadCause, missingObjectCause } from './deletions.ts'
 import { dependencyCause, faultElsewhereCause } from './dependencies.ts'
 import { blockedDrainCause } from './drains.ts'
-import { unrestartedHangCause } from './hangs.ts'
+import { hadHang, lateRestartCause, unrestartedHangCause } from './hangs.ts'
+import { recreatedHookCause, regeneratedValueCause } from './helm.ts'
 import {
   blockedScheduleCause,
   exhaustedJobCause,
@@ -23,7 +24,7 @@ import {
   undueScheduleCause,
   withRetriesAfterDeadline,
 } from './jobs.ts'
-import { lossCause, preemptionCause } from './losses.ts'
+import { endedPodCause, lossCause, preemptionCause } from './losses.ts'
 import { blockedScaleDownCause, isSurplusOfPoolNodes, taintedPoolCause } from './node-pools.ts'
 import {
   changedConfigCause,
@@ -52,6 +53,7 @@ import {
   killedAtShutdownCause,
   leftoverCause,
   ownControllerCause,
+  readOnlyMountCause,
   scriptDeletionCause,
   skippedCommandCause,
 } from './programs.ts'
@@ -94,6 +96,7 @@ const writtenCause = (past: Past, breach: Breach): DetectedCause | undefined =>
   breach.type === 'state'
     ? (autoscaledCause(past, breach) ??
       loweredReplicasCause(past, breach) ??
+      likely(regeneratedValueCause(past, breach)) ??
       breach.cause ??
       killedAtShutdownCause(past, breach))
     : undefined
@@ -116,7 +119,9 @@ const chainReactions: Group = ({ past, breach }) =>
   webhookDeadlockCause(past) ??
   skippedWebhookCause(past, breach) ??
   scriptDeletionCause(past, breach) ??
-  likely(leftoverCause(past))
+  recreatedHookCause(past, breach) ??
+  endedPodCause(past, breach) ??
+  likely(leftoverCause(past) ?? (breach.type === 'requests' ? readOnlyMountCause(past) : undefined))
 
 /** What explains only one type of violation. */
 const ofSymptom: Group = ({ past, breach, spread }) => {
@@ -134,6 +139,7 @@ const ofSymptom: Group = ({ past, breach, spread }) => {
 /** A probe misjudges a Pod, or the fault lies outside the Pods. More of them would fail in the same way. */
 const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
   (hasDeadline || breach.type === 'requests' ? unrestartedHangCause(past, hasDeadline) : undefined) ??
+  (hasDeadline ? lateRestartCause(past) : undefined) ??
   (breach.type === 'surplus'
     ? undefined
     : likely(dependentProbeCause(past) ?? slowProbeCause(past, spread) ?? hastyRolloutCause(past))) ??
@@ -150,7 +156,9 @@ function uninjectedCause(past: Past, breach: Breach): DetectedCause | undefined 
   const unready = podsOfWorkloads(world, workloads).filter((pod) => !reportsReady(pod))
   const injected = unready.filter((pod) => hasOnlyInjectedExits(past, pod))
   const others = injected.length > 0 ? unready.filter((pod) => !injected.includes(pod) && !isDeleting(pod)) : []
-  return diagnosedCause(world, others) ?? diagnosedCause(world, [...workloads, ...breach.objects], injected)
+  const cause = diagnosedCause(world, others) ?? diagnosedCause(world, [...workloads, ...breach.objects], injected)
+  // A probe is right to time out while its container hangs.
+  return cause?.type === 'probe-times-out' && hadHang(past) ? undefined : cause
 }
 
 /** What keeps Pods away. */

@@ -7,9 +7,11 @@ import { killsOf } from '../../../../diagnosis/lookup/container-kills.ts'
 import type { Edit } from '../../../../diagnosis/model/edit.ts'
 import { noticesHang } from '../../../../diagnosis/outages/containers.ts'
 import { gracePeriodOf } from '../../../../kinds/core/pod/lifecycle.ts'
+import { portNumber } from '../../../../node/kubelet/kuberuntime/container-ports.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
 import { containerField, type ObjectField, podField, setTo } from '../words/causes.ts'
-import { type DetectedCause, detected } from '../words/detected-cause.ts'
+import { type DetectedCause, detailOf, detected, followedBy } from '../words/detected-cause.ts'
+import { causeOfChain } from '../words/diagnosed.ts'
 import type { Past } from '../words/model.ts'
 import { faultsOf, firstWrite, podsHitBy, servingPods } from '../words/pods.ts'
 import { knownCause } from './outages.ts'
@@ -28,6 +30,29 @@ function quickProbeEdits(blamed: ObjectField, probe: Probe | undefined, model: P
   return Object.entries(QUICK_TIMING)
     .filter(([key, value]) => Number(jsonAtPath(probe, key)) > value)
     .map(([key, value]) => setTo(blamed, value, key))
+}
+
+/** Without a startup probe, the quick timing may kill a program that is still starting. Half the period leaves it more time. */
+function halvedPeriodEdits(blamed: ObjectField, probe: Probe | undefined): readonly Edit[] {
+  const half = Math.floor((probe?.periodSeconds ?? 0) / 2)
+  return half > QUICK_TIMING.periodSeconds ? [setTo(blamed, half, 'periodSeconds')] : []
+}
+
+/** The kubelet cannot run a probe whose port name does not resolve, and does not count that as a failure. */
+function unknownPortNameCause(
+  world: World,
+  pod: Pod,
+  container: Container,
+  probe: (typeof PROBES)[number],
+): DetectedCause | undefined {
+  const handler = container[probe]?.httpGet ? 'httpGet' : 'tcpSocket'
+  const port = container[probe]?.[handler]?.port
+  if (port === undefined || portNumber(container, port) !== undefined) return undefined
+  const portNames = (container.ports ?? []).flatMap(({ name }) => name ?? [])
+  const about = { container: container.name, probe, port: String(port), portNames }
+  const blamed = containerField(world, pod, container, probe, handler, 'port')
+  const cause = causeOfChain(world, [{ cause: { type: 'probe-port-name-unknown', ...about }, ...blamed, evidence: [] }])
+  return followedBy(cause, detailOf({ type: 'probe-never-runs' }))
 }
 
 const SHORT_GRACE_PERIODS = [10, 2]
@@ -60,6 +85,8 @@ export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boo
   const ofGracePeriod = receivesRequests ? undefined : gracePeriodCause(world, pod, container)
   if (ofGracePeriod) return ofGracePeriod
   const name = receivesRequests ? 'readinessProbe' : 'livenessProbe'
+  const ofPortName = unknownPortNameCause(world, pod, container, name)
+  if (ofPortName) return ofPortName
   const probe = container[name]
   const blamed = containerField(world, pod, container, name)
   const hang = {
@@ -74,13 +101,10 @@ export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boo
     const port = container[one]?.tcpSocket?.port
     return port ? [setTo(field, { path: '/', port }, 'httpGet'), setTo(field, undefined, 'tcpSocket')] : []
   })
-  const quicker = quickProbeEdits(blamed, probe, container.readinessProbe)
-  return (
-    cause && {
-      ...cause,
-      edits: [requesting, quicker.length > 0 ? [...requesting, ...quicker] : []].filter((edits) => edits.length > 0),
-    }
-  )
+  const quicker = [quickProbeEdits(blamed, probe, container.readinessProbe), halvedPeriodEdits(blamed, probe)]
+    .filter((timing) => timing.length > 0)
+    .map((timing) => [...requesting, ...timing])
+  return cause && { ...cause, edits: [requesting, ...quicker].filter((edits) => edits.length > 0) }
 }
 
 /** A hang in a container that has not been restarted since. Only a deadline can be missed because of one that is over. */
@@ -91,3 +115,24 @@ export function unrestartedHangCause(past: Past, hasDeadline: boolean): Detected
     .find((one) => !firstWrite(past, one, 'container-stopped') && !firstWrite(past, one, 'pod-terminated'))
   return pod && hangCause(past, pod, hasDeadline)
 }
+
+/**
+ * The liveness probe has ended a hang, but so late that the new container is still starting at the deadline. The probe is to blame only if
+ * the wait for the restart was longer than the start has been so far.
+ */
+export function lateRestartCause(past: Past): DetectedCause | undefined {
+  const { world, workloads, writes } = past
+  const hang = faultsOf(past, 'ContainerHang').at(-1)
+  const [pod] = hang ? podsHitBy(hang, workloads) : []
+  if (!hang || !pod || servingPods(world, workloads).some((one) => keyOf(one) === keyOf(pod))) return undefined
+  const [restart, ...laterStops] = writes.filter(
+    ({ object, detail }) =>
+      object.metadata.uid === pod.metadata.uid && ['container-stopped', 'pod-terminated'].includes(detail.type),
+  )
+  if (restart?.detail.type !== 'container-stopped' || restart.detail.killedFor !== 'liveness') return undefined
+  const isLate = restart.world.now - hang.world.now > world.now - restart.world.now
+  return isLate && laterStops.length === 0 ? hangCause(past, pod, true) : undefined
+}
+
+export const hadHang = (past: Past): boolean =>
+  faultsOf(past, 'ContainerHang').some((action) => podsHitBy(action, past.workloads).length > 0)

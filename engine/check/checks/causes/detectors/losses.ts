@@ -1,6 +1,6 @@
 /** Finds why a workload had too few Pods, or why its requests failed, from the last thing that took one of its Pods. */
 
-import { controllerOf, isDeleting, keyOf } from '../../../../api/object.ts'
+import { controllerOf, isDeleting, type KubeObject, keyOf } from '../../../../api/object.ts'
 import { AUTOSCALERS, findAutoscaler } from '../../../../api/scale-target.ts'
 import type { Deployment } from '../../../../api/types.generated.ts'
 import { allPods, storeOf } from '../../../../cluster/world.ts'
@@ -10,6 +10,7 @@ import { topWorkloadOf, workloadReference } from '../../../../diagnosis/model/po
 import { budgetsOf } from '../../../../diagnosis/outages/evictions.ts'
 import { listObjects } from '../../../../etcd/store.ts'
 import { gracePeriodOf, preStopSleepSeconds } from '../../../../kinds/core/pod/lifecycle.ts'
+import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
 import { unique } from '../../../../std/lists.ts'
 import { seconds } from '../../../../std/time.ts'
 import { containerField, fieldOf, nameOf, podField, setTo } from '../words/causes.ts'
@@ -186,10 +187,21 @@ function misroutedCause({ past, workload, last }: Outage): DetectedCause | undef
   return cause?.type === 'sidecar-exits-first' ? likely(cause) : cause
 }
 
+const neverRestarted = (pod: KubeObject): DetectedCause =>
+  detected({ type: 'never-restarted', pod: nameOf(pod) }, fieldOf(pod, 'spec', 'restartPolicy'))
+
+/** A fault has ended a Pod for good. What follows from that, such as a Service without endpoints, is no cause. */
+export function endedPodCause(past: Past, { type }: Breach): DetectedCause | undefined {
+  const last = ['requests', 'shortage'].includes(type) ? lossesIn(past).at(-1) : undefined
+  if (!last || !['crash', 'hang'].includes(last.type)) return undefined
+  const pod = allPods(past.world).find(({ metadata }) => metadata.uid === last.pod.metadata.uid)
+  const hasEnded = pod?.spec.restartPolicy === 'Never' && !controllerOf(pod) && !isDeleting(pod) && !isPodActive(pod)
+  return hasEnded ? neverRestarted(pod) : undefined
+}
+
 function unmanagedCause({ workload, last }: Outage): DetectedCause | undefined {
   if (workload.kind !== 'Pod' || controllerOf(workload)) return undefined
-  if (last.type === 'crash' && last.pod.spec.restartPolicy === 'Never')
-    return detected({ type: 'never-restarted', pod: nameOf(workload) }, fieldOf(workload, 'spec', 'restartPolicy'))
+  if (last.type === 'crash' && last.pod.spec.restartPolicy === 'Never') return neverRestarted(workload)
   return detected({ type: 'unmanaged-pod', pod: nameOf(workload) }, fieldOf(workload))
 }
 

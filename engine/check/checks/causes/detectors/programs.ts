@@ -8,19 +8,27 @@ import { controllerOf, isDeleting, keyOf } from '../../../../api/object.ts'
 import type { Container, Pod } from '../../../../api/types.generated.ts'
 import { allPods, storeOf } from '../../../../cluster/world.ts'
 import { allContainerStatuses, reportsReady } from '../../../../conditions/functions/objects.ts'
+import type { Detail } from '../../../../diagnosis/causes/runs/details.ts'
 import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
+import { ruleOfContainer } from '../../../../diagnosis/outages/containers.ts'
+import {
+  lastLogLine,
+  listeningPorts,
+  podContainersOf,
+  secondsRunning,
+} from '../../../../diagnosis/workloads/pods/pod-container.ts'
 import { isInvalidReference, parseImage } from '../../../../images/registry/image-reference.ts'
 import { resolveImage } from '../../../../images/registry/resolve-image.ts'
 import { gracePeriodOf } from '../../../../kinds/core/pod/lifecycle.ts'
-import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
-import { instantOf, type Millis } from '../../../../std/time.ts'
+import { conditionOf, isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
+import { instantOf, type Millis, seconds } from '../../../../std/time.ts'
 import { credentialMask } from '../../explain/mask-credentials.ts'
 import { outputEnd, outputSince } from '../../run/commands.ts'
 import { containerField, fieldOf, nameOf, podField } from '../words/causes.ts'
 import { type DetectedCause, detailOf, detected, precededBy } from '../words/detected-cause.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
-import { faultsOf, podsHitBy, podsOfWorkloads } from '../words/pods.ts'
+import { faultsOf, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { symptomCause } from './outages.ts'
 
 /** Whether every exit of a container was injected. The diagnosis would blame the program for those. */
@@ -31,7 +39,30 @@ export const hasOnlyInjectedExits = (past: Past, pod: Pod): boolean => {
   return crashes > 0 && allContainerStatuses(pod).every(({ restartCount }) => restartCount <= crashes)
 }
 
-/** A container that ran well exits by itself after an injected crash. Only its volumes can differ from its first start. */
+/** A restarted program counts as stuck once it has run for this much longer than its first start took. */
+const STUCK_AFTER: Millis = seconds(30)
+
+/** A container that listened before a crash has been running again for a long time, and does not listen. */
+function stuckRestartOf({ start, world, end, images }: Past, pod: Pod): Detail | undefined {
+  const [first] = servingPods(start, [topWorkloadOf(world, pod)])
+  if (!first) return undefined
+  const readyAt = instantOf(conditionOf(first, 'Ready')?.lastTransitionTime ?? '') ?? start.now
+  const firstStart = readyAt - Math.min(...startTimeOf(first))
+  for (const subject of podContainersOf(world, pod).filter(({ status }) => status.restartCount > 0)) {
+    const { container, status } = subject
+    const [port] = listeningPorts({ ...subject, world: start, pod: first })
+    const listens = [world, end].some((later) => listeningPorts({ ...subject, world: later }).length > 0)
+    if (port === undefined || listens || !status.state?.running) continue
+    const runningSeconds = Math.round(secondsRunning(subject))
+    const usualStart = Math.max(firstStart, ruleOfContainer(images, container)?.startup ?? 0)
+    if (seconds(runningSeconds) < usualStart + STUCK_AFTER) continue
+    const { line } = lastLogLine(subject)
+    return { type: 'stuck-after-restart', container: container.name, port, runningSeconds, logLine: line }
+  }
+  return undefined
+}
+
+/** A container that ran well exits by itself, or gets stuck, after an injected crash. Only its volumes can differ from its first start. */
 export function leftoverCause(past: Past): DetectedCause | undefined {
   const { world, workloads } = past
   const crashed = faultsOf(past, 'ContainerCrash')
@@ -39,7 +70,7 @@ export function leftoverCause(past: Past): DetectedCause | undefined {
     .filter(reportsReady)
     .map(keyOf)
   const pod = podsOfWorkloads(world, workloads).find(
-    (one) => crashed.includes(keyOf(one)) && !hasOnlyInjectedExits(past, one),
+    (one) => crashed.includes(keyOf(one)) && (!hasOnlyInjectedExits(past, one) || stuckRestartOf(past, one)),
   )
   const hasOtherCause =
     past.actions.some(({ step }) => !('fault' in step)) ||
@@ -55,12 +86,23 @@ export function leftoverCause(past: Past): DetectedCause | undefined {
     { type: 'leftover-files', mountPath: mount.mountPath },
     podField(world, pod!, 'volumes', pod!.spec.volumes!.indexOf(volume!)),
   )
+  const stuck = stuckRestartOf(past, pod!)
+  if (stuck) return { ...precededBy(cause, detailOf(stuck)), gist: { source: 'run', cause: stuck } }
   const crash = diagnosedCause(world, [pod!])
   return { ...precededBy(cause, crash ?? detailOf({ type: 'exits-after-each-restart' })), gist: crash?.gist }
 }
 
-/** For requests that a stopping container has cut off. */
-export function abortedRequestsCause(past: Past): DetectedCause | undefined {
+/** Whether no grace period had run out at this time, so that the kubelet cannot have killed a terminating Pod yet. */
+const isWithinGracePeriods = ({ writes }: Past, time: Millis): boolean =>
+  writes
+    .filter(({ detail }) => detail.type === 'pod-terminated')
+    .every(({ object, world }) => time < world.now + seconds((object.metadata.deletionGracePeriodSeconds ?? 0) - 1))
+
+/**
+ * For requests that a stopping container has cut off.
+ * @param abortedAt When the first of them was cut off, if that is known.
+ */
+export function abortedRequestsCause(past: Past, abortedAt?: Millis): DetectedCause | undefined {
   const last = past.writes.findLast(
     ({ detail, object }) =>
       detail.type === 'pod-terminated' || (detail.type === 'container-stopped' && !object.metadata.deletionTimestamp),
@@ -74,6 +116,11 @@ export function abortedRequestsCause(past: Past): DetectedCause | undefined {
   }))
   if (shutdown?.type === 'sidecar-exits-first') return shutdown
   const grace = gracePeriodOf(last.object as Pod)
+  if (abortedAt !== undefined && isWithinGracePeriods(past, abortedAt))
+    return detected(
+      { type: 'exits-on-sigterm', workload: nameOf(workload), graceSeconds: grace },
+      podField(last.before, last.object as Pod, 'containers', 0, 'lifecycle', 'preStop'),
+    )
   return detected(
     { type: 'grace-period-too-short', workload: nameOf(workload), graceSeconds: grace },
     podField(last.before, last.object as Pod, 'terminationGracePeriodSeconds'),
@@ -193,6 +240,31 @@ function standInCommandCause({ world, images }: Past, pods: readonly Pod[]): Det
     { type: 'command-not-simulated', workload: nameOf(topWorkloadOf(world, pod)), image: container.image! },
     containerField(world, pod, container, 'image'),
   )
+}
+
+/** Such as `sh: can't create /data/1: Read-only file system`. */
+const READ_ONLY_ERROR = /(\/[^\s':]*)'?: Read-only file system/
+
+/** The command of a step could not write a file, because a container mounts a writable volume there with `readOnly: true`. */
+export function readOnlyMountCause({ start, world, workloads }: Past): DetectedCause | undefined {
+  const [path] = outputSince(world, outputEnd(start)).flatMap((line) => READ_ONLY_ERROR.exec(line)?.[1] ?? [])
+  if (!path) return undefined
+  for (const pod of podsOfWorkloads(world, workloads)) {
+    for (const container of pod.spec.containers) {
+      const mounts = container.volumeMounts ?? []
+      const [mount] = mounts
+        .filter(({ mountPath }) => path.startsWith(mountPath.replace(/\/?$/, '/')))
+        .toSorted((one, other) => other.mountPath.length - one.mountPath.length)
+      const volume = pod.spec.volumes?.find(({ name }) => name === mount?.name)
+      // These are read-only whatever the mount says.
+      if (!mount?.readOnly || volume?.configMap || volume?.secret || volume?.projected || volume?.downwardAPI) continue
+      return detected(
+        { type: 'read-only-mount', workload: nameOf(topWorkloadOf(world, pod)), mountPath: mount.mountPath, path },
+        containerField(world, pod, container, 'volumeMounts', mounts.indexOf(mount), 'readOnly'),
+      )
+    }
+  }
+  return undefined
 }
 
 export function failedCommandCause({ start, world, actions }: Past): DetectedCause | undefined {

@@ -93,7 +93,7 @@ export function trafficCause(past: Past, spread: Spread | undefined): DetectedCa
   const { reason, subject = '' } = stage?.cause ?? {}
   return (
     spread?.causes.map((found) => incidentCause(past, found)).find(Boolean) ??
-    (reason === 'aborted' ? likely(abortedRequestsCause(past)) : undefined) ??
+    (reason === 'aborted' ? likely(abortedRequestsCause(past, past.start.now + stage!.at)) : undefined) ??
     (reason === 'status'
       ? likely(
           unusedConfigCause(past) ??

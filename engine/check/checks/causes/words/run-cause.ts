@@ -32,14 +32,20 @@ function effectOfReason(reason: Reason): Sentence | undefined {
   return effect && say(effect.en, effect['zh-cn'])
 }
 
+/** The edits of a cause stand for the fix of its main reason, and not for those of the reasons that were joined to it. */
+const goesBeyondEdits = (reason: Reason, main: Reason): boolean =>
+  reason !== main || (reason.source === 'run' && definitionOf(reason.cause).hasFurtherAdvice === true)
+
 export function runCauseOf({ main, stated, suggested, gist, ...data }: DetectedCause): RunCause {
   const fixes = suggested.flatMap((reason) => fixOf(reason) ?? [])
+  const furtherFixes = suggested.filter((one) => goesBeyondEdits(one, main)).flatMap((reason) => fixOf(reason) ?? [])
   return {
     ...data,
     sentence: paragraph(...stated.map(statementOf)),
     gist: gist && statementOf(gist),
     effect: effectOfReason(main),
     cure: fixes.length > 0 ? paragraph(...fixes) : undefined,
+    ...(furtherFixes.length > 0 && { furtherCure: paragraph(...furtherFixes) }),
   }
 }
 
