@@ -3,7 +3,7 @@ import { keyOf } from '#engine/api/object.ts'
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus } from '#engine/api/types.generated.ts'
 import type { World } from '#engine/cluster/world.ts'
 import type { ScalingHistory } from '#engine/controllers/podautoscaler/behavior.ts'
-import { tolerancesOf } from '#engine/controllers/podautoscaler/reconcile.ts'
+import { tolerancesOf } from '#engine/controllers/podautoscaler/tolerances.ts'
 import { milliValueOfQuantity, quantityOf } from '#engine/std/quantity.ts'
 import { getSorted } from '#engine/std/sorted.ts'
 
