@@ -10,6 +10,7 @@ import { levelOf } from '../model/findings/finding-level.ts'
 import { canonicalRule } from './registry.ts'
 import { rulesCovering } from './rule-names.ts'
 
+/** The entry for the rule of the finding, or else for a lint that warns of the same problem without a simulation. */
 const ruleSettingOf = (finding: Finding, { severity = [] }: Config): SeveritySetting | undefined =>
   rulesCovering(finding).flatMap((name) => severity.filter(({ rule }) => canonicalRule(rule) === name))[0]
 

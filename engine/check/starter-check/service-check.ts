@@ -57,14 +57,20 @@ interface Observed {
   readonly modelledImages: readonly string[]
 }
 
-/** The manifests alone choose the port. Choosing one that works would hide the mistake in one that does not. */
+/**
+ * The port that the Check tests: preferably one that is not for metrics, and of those, one for HTTP or HTTPS. It is chosen from the
+ * manifests alone, because choosing a port that works would hide the mistake in one that does not.
+ */
 function mainPortOf({ name, object }: DecodedManifest<Service>): number {
   const ports = tcpPortsOf(object)
   const forUsers = ports.filter((one) => !isForMetrics(name, one.name ?? ''))
   return (forUsers.find(({ port }) => schemeOf(object, port)) ?? forUsers[0] ?? ports[0]!).port
 }
 
-/** Manifests that do not start still get a Check, whose first run says what is wrong. */
+/**
+ * Deploys the manifests to find a URL that answers, and the images that no rule describes. If the deployment fails, this returns defaults,
+ * so that the learner still gets a Check, whose first run says what is wrong.
+ */
 function observe(options: GeneratedCheckOptions, { service, workloads }: ServedService): Observed {
   const host = hostOf(service)
   const port = mainPortOf(service)
@@ -74,11 +80,11 @@ function observe(options: GeneratedCheckOptions, { service, workloads }: ServedS
   if ('errors' in prepared) return { url: urlAt('/'), unknownImages: [], modelledImages: [] }
 
   const { world, images } = prepared.deployed
-  // The first container of a Pod is taken to be its server, and the others to be sidecars.
+  // `membersOf` lists the containers of a workload. The first one is taken to be its server, and the others to be sidecars.
   const servers = workloads
     .flatMap((workload) => membersOf(workload, images, options.environment.config.images))
     .filter(({ isFirst }) => isFirst)
-  // A modelled server may have nothing at `/`. A bare connection is the last resort.
+  // A modelled server may have nothing at `/`, so the paths of its probes are tried next. A bare TCP connection is the last resort.
   const urls = [...unique(['/', ...servers.flatMap(probePathsOf)]).map(urlAt), `${host}:${port}`]
   const requestsTo = (url: string) => ({ name: service.name, url, rate: 1 })
   const url = urls.find((one) => answersUsers(world, requestsTo(one))) ?? urlAt('/')
@@ -114,6 +120,7 @@ const COMMENTS = {
   ),
 }
 
+/** The `images` of the Check. An unknown image gets a rule with an assumed start-up time. If there is none, a comment offers such rules. */
 function imageLines({ unknownImages, modelledImages }: Observed, language: Language): readonly string[] {
   const rule = (image: string, startup: string): string => `{match: ${doubleQuotedYaml(image)}, startup: ${startup}}`
   const assumed = unknownImages.map((image) => `- ${rule(image, formatDuration(ORDINARY_PROGRAM.startup))}`)
@@ -122,6 +129,10 @@ function imageLines({ unknownImages, modelledImages }: Observed, language: Langu
   return slower.length > 0 ? [COMMENTS.modelledImages[language], `# images: [${slower.join(', ')}]`] : []
 }
 
+/**
+ * The items of `expect`. A Service must always answer, unless its workloads cannot simply get a second Pod, as a database cannot. It then
+ * only has to recover. If a NetworkPolicy keeps out the test client, the Check tests only for a ready Pod.
+ */
 function expectationLines(
   { service, workloads }: ServedService,
   { url, isIsolated }: Observed,
@@ -154,7 +165,7 @@ function expectationLines(
   ]
 }
 
-/** Names and paths come from the learner's files, and may contain anything. */
+/** Quotes a text as a CEL string. It is escaped, because names and paths come from the learner's files, and may contain anything. */
 const celString = (text: string): string => `'${JSON.stringify(text).slice(1, -1).replaceAll("'", "\\'")}'`
 
 /** Without quotes where YAML needs none, because that is easier to read. */

@@ -1,5 +1,7 @@
 /**
- * Knows what only the installed `kubefold` has. The terminal prints the installed command's report, whose advice may name any of it.
+ * Lists the flags and subcommands that the installed `kubefold` has, and the one in the course's terminal lacks. Both print the same
+ * report, which may suggest any of them, so the terminal adds a note that says so.
+ *
  * `tests/agreement/terminal-flags.test.ts` compares the flags with those of the installed command.
  */
 import type { CommandResult } from '../../shell/command.ts'
@@ -88,7 +90,10 @@ const QUOTED_LINE = /^\s*(?:\d+ \||[+-]).*/gm
 /** A command of another tool, up to the punctuation that ends it. It has flags of its own. */
 const OTHER_COMMAND = /\b(?:kubectl|helm|helmfile|kustomize|flux|argocd|git) [a-z-](?:(?![,.;] )[^`"|\n])*/g
 
-/** `init` without `--check --stdout`, a check of standard input, another subcommand, or a flag. */
+/**
+ * Matches what a report may suggest, in this order: `init` without `--check --stdout`, a check of standard input (`-`), one of
+ * `INSTALLED_COMMANDS`, and any long flag.
+ */
 const SUGGESTION = new RegExp(
   [
     'kubefold init\\b(?! --check --stdout)',

@@ -20,7 +20,10 @@ interface ReportRequest {
   readonly verbose: boolean
 }
 
-/** The installed command may suggest `--fix` instead of `--find-fixes`. */
+/**
+ * The last line of the report, which suggests a command with the user's paths and flags. Where this suggests `--find-fixes`, the installed
+ * command may suggest `--fix` instead.
+ */
 function nextStepOf(report: Report, options: RunOptions, { failOn, verbose }: ReportRequest): string | undefined {
   const suggested = suggestedCommandOf(report)
   if (!suggested) return undefined
@@ -41,7 +44,7 @@ function nextStepOf(report: Report, options: RunOptions, { failOn, verbose }: Re
 
 export function printReport(files: FileTree, options: RunOptions, request: ReportRequest): CommandResult {
   const checked = checkSources(files, options)
-  // The page shows the searches of the Checks, and not the trials of a fix.
+  // `observe` lets the page show the runs of a Check. It is removed, so that the runs which only test a fix are not shown.
   const trialOptions = resolvedOptions(files, { ...options, observe: undefined })
   const searches = request.findsFixes || isCheapToFix(checked)
   const complete = searches ? withFoundFixes(checked, findFixes(files, trialOptions, checked)) : checked

@@ -1,7 +1,9 @@
 /**
- * Reports the image rules of the Config that match no image of the input. A Config serves every application and Check of a repository, and one
- * that is deployed elsewhere may need the rule, so the finding is only a note. A run on a part of the repository reports a rule only if an image
- * has the same name, as when `shop/web` lacks the registry of `registry.example/shop/web`.
+ * Reports the image rules of the Config that match no image of the input. A Config serves every application and Check of a repository, and
+ * an application that is deployed from elsewhere may need the rule, so the finding is only a note.
+ *
+ * If only a part of the repository is checked, the rule may be for another part. It is then reported only if an image has the same name
+ * under another registry or path, as `registry.example/shop/web` has for the rule `shop/web`.
  */
 import { withoutTagAndDigest } from '../../../images/registry/image-reference.ts'
 import { memoize } from '../../../std/cache.ts'
@@ -28,7 +30,7 @@ interface CheckedInput {
   readonly checkFiles: Sources['checkFiles']
 }
 
-/** A custom resource may name an image too, so this takes every field of that name. */
+/** The value of every field named `image`, at any depth. It looks beyond containers, because a custom resource may name an image too. */
 const imagesIn = memoize(({ object }: Manifest): readonly string[] => {
   const images: string[] = []
   const pending: unknown[] = [object]
@@ -52,13 +54,14 @@ export function unusedImageRules(
     ...ofChecks.filter(({ object }) => !isCheck(object)),
   ]
   const images = unique(manifests.flatMap(imagesIn))
-  // The steps of a Check may bring in any tag of an image, and the images that they name.
+  // The steps of a Check may deploy further images, so a word of its file that looks like an image counts as used.
   const mentioned = checkFiles.flatMap(({ text }) => taggedImagesIn(text)).map(({ image = '' }) => image)
   return rules.flatMap(({ match }, index) => {
+    // Those steps may also deploy any other tag of an image, so with Checks, the tag of a rule is ignored.
     const pattern = checkFiles.length > 0 ? withoutTagAndDigest(match) : match
     if ([...images, ...mentioned].some((image) => ruleOfImage([{ match: pattern }], image))) return []
     const namesake = namesakeOf(match, images)
-    // Another overlay may have another tag.
+    // A rule that differs only in its tag may be for an overlay that was not checked.
     const hasOtherPath = namesake !== undefined && withoutTagAndDigest(namesake) !== withoutTagAndDigest(match)
     if (!isWholeInput && !hasOtherPath) return []
     const [config] = readManifests(fileText(files.outsideShardInputs ?? files, file, 'scan'), file).manifests

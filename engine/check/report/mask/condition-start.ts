@@ -21,4 +21,5 @@ const CODE_TOKENS: readonly RegExp[] = [
 
 const LEADING_CODE = new RegExp(`^(?:${CODE_TOKENS.map(({ source }) => source).join('|')}){0,1000}`)
 
+/** The start of the condition that consists only of `CODE_TOKENS`, and of at most 1,000 of them. */
 export const startWithoutLiterals = (condition: string): string => LEADING_CODE.exec(condition)![0]

@@ -7,15 +7,16 @@ import { parseUrl } from '../../../images/http-clients.ts'
 import { isCredentialKey } from '../../load/secrets/credentials.ts'
 import { MASK, type Secrets } from '../../model/objects/secrets.ts'
 
-/** `orders`, `v2`, `42`, or nothing. */
+/** A word that is unlikely to be a token, such as `orders`, `v2` or `42`. The empty word matches too. */
 const PLAIN_WORD = /^(?:[a-z]{1,12}|v?\d{1,3})?$/
 
 const wordsIn = (text: string): readonly string[] => text.split(/[._-]/)
 
-/** A short secret is found only where it stands by itself, so each word is tested too. */
+/** Whether the text has no value of a Secret. `mask` finds a short value only where it stands by itself, so each word is tested too. */
 const hasNoSecret = (text: string, secrets: Secrets): boolean =>
   [text, ...wordsIn(text)].every((part) => secrets.mask(part) === part)
 
+/** Masks each segment of a path that has a secret, does not consist of plain words, or follows a name such as `token`. */
 function shownPath(path: string, secrets: Secrets): string {
   const segments = path.split('/')
   const isPlain = (segment: string, index: number): boolean =>
@@ -25,7 +26,10 @@ function shownPath(path: string, secrets: Secrets): string {
   return segments.map((segment, index) => (isPlain(segment, index) ? segment : MASK)).join('/')
 }
 
-/** Undefined if the text is no URL, or if it may have a user or has a copy of a secret. */
+/**
+ * The URL with its query masked, and its whole path too unless `isAboutPath`. Undefined if none of it may be shown, because the text is no
+ * URL, may have a user name, or contains the value of a Secret.
+ */
 export function maskedTrafficUrl(text: string, isAboutPath: boolean, secrets: Secrets): string | undefined {
   const url = parseUrl(text)
   // A password may contain `/` or `?`, so with an `@` anywhere, what looks like the host and the port may be a user and a password.

@@ -25,7 +25,7 @@ const timelineEntryJson = ({ at, actor, message }: TimelineEntry) => ({ atSecond
 
 type SpreadEntry = NonNullable<Counterexample['spread']>[number]
 
-/** Each type of entry keeps its own fields. */
+/** Converts one event of "How it spread", the part of a report that follows a failure through the cluster. Only its time changes. */
 const spreadEntryJson = ({ at, ...entry }: SpreadEntry) => ({ atSeconds: at / 1000, ...entry })
 
 /** The run that broke an expectation. The optional fields are present where they apply. */

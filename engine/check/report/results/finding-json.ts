@@ -48,7 +48,10 @@ export interface AddedFields extends PlaceJson {
   suggestion?: boolean
 }
 
-/** Programs that predate `fix` read the remedy from `because`, so it is repeated there if there are no other details. */
+/**
+ * Converts a finding to JSON. If it has a `fix` and no details under `because`, the fix is repeated there, because programs that are older
+ * than the field `fix` read it from `because`.
+ */
 export function findingJson<One extends ReportedFinding>(reported: One): Omit<One, ReplacedField> & AddedFields {
   const {
     place,

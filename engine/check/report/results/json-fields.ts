@@ -12,7 +12,7 @@ export const placeJson = (place: Place): PlaceJson => place
 export const inSeconds = (time: Millis | undefined): number | null => (time === undefined ? null : time / 1000)
 
 export interface RestsOnJson {
-  /** The assumptions on which a result that has held depends, by `topic`. */
+  /** For an expectation or a scenario that has passed, the assumptions on which that result depends, grouped by `topic`. */
   restsOn?: readonly AssumedSubjects[]
 }
 

@@ -1,4 +1,7 @@
-/** Decides which command a text report suggests in its last line. The host adds the user's paths and flags, so that it works as printed. */
+/**
+ * Decides which command a text report suggests in its last line. The caller, which is the CLI or the course's terminal, adds the user's
+ * paths and flags with `commandLineOf`, so that the command works as printed.
+ */
 import { pathArgument } from '../../../std/shell-word.ts'
 import { awaitsAnswer } from '../../model/findings/grade.ts'
 import { kindInTitle } from '../../model/objects/identity.ts'
@@ -27,7 +30,10 @@ export const FIND_RISKS: SuggestedCommand = {
 
 const LONG_RUNNING_KINDS: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet']
 
-/** Errors and questions come first, and scenarios have tested much the same. */
+/**
+ * Whether `kubefold risks` is a useful next step: a workload that keeps running was simulated, and the check has passed. Errors and open
+ * questions should be dealt with first. If scenarios have run, they have already tested much the same.
+ */
 const isReadyForRisks = (report: Report): boolean =>
   !report.isStatic &&
   exitCodeOf(report) === EXIT_CODES.passed &&
@@ -37,6 +43,7 @@ const isReadyForRisks = (report: Report): boolean =>
     objects.some(({ object }) => LONG_RUNNING_KINDS.includes(kindInTitle(object))),
   )
 
+/** Suggests a search for fixes after a scenario or a Check has failed, and `kubefold risks` after a pass. An audit gets no suggestion. */
 export function suggestedCommandOf(report: Report): SuggestedCommand | undefined {
   if (report.audited) return undefined
   if (!report.fixSearch && hasFixableFailure(report)) return FIND_FIXES

@@ -1,9 +1,11 @@
 /**
  * Chooses the risks that the short report of `kubefold risks` lists, because it has to fit a screen.
  *
- * A measured risk is one whose harm an experiment has shown for the manifests as they are, such as an outage during a drain. The other
- * risks have a condition that the manifests do not decide, such as "if /healthz of web calls db". Each shown entry that begins with a
- * measured risk or with data loss is listed. Other risks follow as far as there is room.
+ * A risk is **measured** if an experiment has shown its harm for the manifests as they are, such as an outage during a drain. The other
+ * risks have a condition that the manifests do not decide, such as "if /healthz of web calls db".
+ *
+ * An **entry** is one numbered item of the report, which several risks may share. An entry is listed even without room if its first risk is
+ * measured or loses data. Other risks follow as far as there is room.
  */
 import { seconds } from '../../../std/time.ts'
 import type { Harm, Risk, RiskReport } from '../../model/risks/risk-report.ts'
@@ -12,10 +14,13 @@ import { shownRisksOf } from './wording.ts'
 
 export const isMeasured = ({ condition }: Risk): boolean => !condition
 
-/** Lost data cannot be brought back, so even its possibility appears on a full screen. */
+/** Whether a risk is listed even if the screen is full. Lost data cannot be brought back, so the mere possibility is enough. */
 const isEssential = (risk: Risk): boolean => isMeasured(risk) || risk.instances[0]!.harm.type === 'data-loss'
 
-/** Whether the fixes of the listed risks include its own. A second replica comes with a budget and a preStop hook, for example. */
+/**
+ * Whether the fixes of the `listed` risks also cure this one. For example, the fix that adds a second replica adds a PodDisruptionBudget
+ * and a preStop hook too.
+ */
 export const isCuredWith = (risk: Risk, listed: readonly Risk[]): boolean =>
   risk.instances.every(({ name, fix }) =>
     listed
@@ -25,13 +30,16 @@ export const isCuredWith = (risk: Risk, listed: readonly Risk[]): boolean =>
 
 const LONG_OUTAGE = seconds(120)
 
-/** Whether the worst harm of a cause deserves a sentence beside its most frequent one. */
+/**
+ * Whether the worst harm of a risk deserves a sentence beside its most frequent one. It does unless it is a short outage that ends by
+ * itself.
+ */
 export const isSevere = ({ type, duration = 0, endsWithFault }: Harm): boolean =>
   type !== 'outage' || duration >= LONG_OUTAGE || Boolean(endsWithFault)
 
 /**
- * An entry is one numbered item of the report, which several risks may share. This starts with the first risk of the top entry and of each
- * essential one, and then adds further risks in the order of their rank, until one does not fit.
+ * Starts with the first risk of the top entry, and of each entry that begins with an essential risk. Then it adds further risks in the
+ * order of their rank, until one does not fit.
  */
 export function risksThatFit(report: RiskReport, fits: (listed: readonly Risk[]) => boolean): readonly Risk[] {
   const firstOfEntries = shownEntriesOf(report).map(([first]) => first!)

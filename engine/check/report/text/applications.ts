@@ -16,6 +16,7 @@ const SIGNS: Readonly<Partial<Record<TextStyle, string>>> = { passed: '✓', err
 
 export const sign = (tone: TextStyle, paint: Colorize): string => paint(tone, SIGNS[tone]!)
 
+/** The color of each outcome. The order of the keys is also the order in which applications with findings are printed. */
 const TONES = {
   unchanged: 'note',
   passed: 'passed',
@@ -45,6 +46,7 @@ function blocksOf(applications: readonly ApplicationResult[], format: Format, pa
   ]
 }
 
+/** The applications of a verbose report. A single set of plain manifests outside any environment gets no heading, only its findings. */
 export function applicationBlocks(report: Report, format: Format, paint: Colorize): readonly Paragraph[] {
   const [only, second] = report.applications
   if (only?.type === 'manifests' && !second && only.environment === undefined) return format(only.findings)

@@ -11,6 +11,7 @@ import type { Colorize, TextStyle } from './style.ts'
 const LINES_BEFORE = 2
 const LINES_AFTER = 1
 const MAX_WIDTH = 120
+/** A longer line is taken to be minified, and is not quoted. */
 const MINIFIED_LENGTH = 10_000
 
 /** The first and the last line to show around the one at `index`, within its YAML document. */
@@ -30,7 +31,7 @@ function clipped(line: string, offset: number): string {
   return `${before}${printable(shown)}${after}`.trimEnd()
 }
 
-/** Where the key or value that starts at `column` is in the clipped line. */
+/** The range to mark: that of the key or value which starts at `column`, as positions in the line that `clipped` returns. */
 function markOf(line: string, column: number, offset: number): Excerpt['mark'] {
   // A quoted string, or a plain scalar up to its colon, a space or a flow indicator.
   const token = /^(?:"[^"]*"|'[^']*'|[^\s,{}[\]]+?(?=:?(?:[\s,{}[\]]|$)))/.exec(line.slice(column, offset + MAX_WIDTH))
@@ -46,7 +47,9 @@ export interface Excerpt {
   readonly mark: readonly [start: number, end: number]
 }
 
-/** Undefined for a Secret, if the line is missing or minified, or if `lineReader` hides it. */
+/**
+ * The source lines to show with a finding. Undefined for a Secret, if the line is missing or minified, or if all of the lines are masked.
+ */
 export function excerptOf(finding: Finding, sourceLines: SourceLines): Excerpt | undefined {
   if (isAboutSecret(finding)) return undefined
   const { place } = finding
@@ -56,12 +59,13 @@ export function excerptOf(finding: Finding, sourceLines: SourceLines): Excerpt |
   if (target.length > MINIFIED_LENGTH || !target.trim() || isSeparator(target)) return undefined
   const [first, last] = rangeAround(lines, index)
   const column = Math.min(Math.max(columnOf(index, place.column - 1), target.search(/\S/)), target.length)
+  // If the mark would begin in the last 20 columns or beyond them, the lines are scrolled so that it is in the middle.
   const offset = column < MAX_WIDTH - 20 ? 0 : column - MAX_WIDTH / 2
   const shown = lines.slice(first, last + 1).flatMap((line, position) => {
     const current = first + position
     return line.trim() ? [{ number: current + 1, text: clipped(line, offset) }] : []
   })
-  // Masking leaves nothing of a shell script.
+  // The lines of a shell script are masked entirely, so its excerpt would show nothing.
   if (shown.every(({ text }) => text.trim() === MASK)) return undefined
   return { lines: shown, line: place.line, mark: markOf(target, column, offset) }
 }

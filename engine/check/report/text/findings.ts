@@ -55,7 +55,10 @@ export function explained(finding: Finding, style: FindingStyle): Paragraph {
   return [...headlineLines(finding, paint), ...indented([...frame, ...evidence, ...fixLines, ...replayHelp])]
 }
 
-/** The other findings of a group, one line each. If a lint fires often, the place and the object say enough. No error loses its place. */
+/**
+ * The lines "Also …" for the findings of a group after the first. A line leaves out a message that the first finding has too, or that comes
+ * from a lint with many findings. A long list is cut, but the places of all errors are still named.
+ */
 export function repeats([first, ...others]: readonly Finding[], paint: Colorize): Paragraph {
   const shown = others.length > MAX_REPEATS + 1 ? others.slice(0, MAX_REPEATS) : others
   const lines = shown.map(({ place, object, message }) => {

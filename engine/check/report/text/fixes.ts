@@ -1,4 +1,6 @@
-/** Formats the verified fixes for the terminal. */
+/**
+ * Formats the fixes that `--find-fixes` and `--fix` have verified in the simulation: what each changes, its diff, and how it was tested.
+ */
 
 import { printable } from '../../../std/printable.ts'
 import type { Fix, ShownPatch } from '../../model/results/fix-result.ts'

@@ -1,4 +1,7 @@
-/** Prints the questions of a report for the terminal, each with the findings that await its answer. */
+/**
+ * Prints the questions of a report for the terminal, such as "Which values does charts/shop get?". Below each stand the findings that await
+ * its answer, which are warnings now and may turn out to be errors.
+ */
 
 import { counted } from '../../../std/plural.ts'
 import { printable } from '../../../std/printable.ts'

@@ -40,6 +40,7 @@ export const styleOf = (
   sourceLines: lineReader(readSource, quoted),
 })
 
+/** Joins blocks with an empty line between them, and escapes any text that a CI runner would execute as a command. */
 export const joined = (blocks: readonly Paragraph[]): string =>
   blocks
     .filter((block) => block.length > 0)

@@ -50,6 +50,7 @@ function tableLines(rows: readonly (readonly Cell[])[], paint: Colorize): Paragr
 const outcomeCell = (outcome: WorkloadOutcome | undefined): Cell =>
   outcome ? [outcomeText(outcome), isDisrupted(outcome) ? 'error' : 'passed'] : ['-']
 
+/** The lines that list the assumptions on which a passing result depends. */
 const restsOnBlock = (assumed: readonly AssumedSubjects[], paint: Colorize): Paragraph =>
   restsOnLines(assumed).map((line) => `  ${paint('dim', printable(line))}`)
 
@@ -88,7 +89,8 @@ function coverageTable(check: CheckResult, paint: Colorize): Paragraph {
 
 /**
  * Tells whether every expectation of a Check is broken. The report then leaves out the lines about what the search covered, because they
- * qualify only a verdict that has held. A Check that is accepted or has a limit keeps them.
+ * qualify only a verdict that has held. A Check keeps them if the user has accepted its failure, or if it has a `limit`, which is the
+ * result of `spec.vary`.
  */
 const hasOnlyBrokenExpectations = ({ expectations, isWaived, limit }: CheckResult): boolean =>
   !isWaived && !limit && expectations.length > 0 && expectations.every(({ verdict }) => verdict === 'broken')
@@ -111,6 +113,7 @@ export function checkBlock(check: CheckResult, { paint, verbose }: FindingStyle)
   ]
 }
 
+/** For a Check with `spec.vary`, how it fails at the first value beyond the limit that was found. */
 function limitFailureBlock({ limit }: CheckResult): Paragraph {
   const [heading, ...details] = limitFailureLines(limit)
   if (heading === undefined) return []

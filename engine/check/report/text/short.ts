@@ -30,7 +30,7 @@ import { checkBlock, scenarioBlocks, suggestionBlock } from './runs.ts'
 import { type Colorize, withoutColors } from './style.ts'
 
 const SCREEN = { rows: 30, columns: 100 }
-/** So many causes of a failure are explained even if they do not fit. */
+/** This many causes that keep the run from passing are explained in full, even if they do not fit the screen. */
 const MIN_EXPLAINED = 3
 const MAX_WARNINGS = 5
 const MAX_HEADINGS = 8
@@ -62,7 +62,10 @@ function listedCause(cause: CauseGroup, paint: Colorize): Paragraph {
   return [headline + paint('dim', ` (and ${findings.length - 1} more)`)]
 }
 
-/** Each rule gets its turn before any gets a second one, so that a frequent problem does not hide a rare one. */
+/**
+ * Sorts causes so that the first one of each rule comes before the second one of any rule, and a frequent problem does not hide a rare one.
+ * All errors still come before the rest.
+ */
 function inTurns(causes: readonly CauseGroup[]): readonly CauseGroup[] {
   const byRule = groupBy(causes, ({ findings }) => findings[0]!.rule)
   const rankInRule = new Map([...byRule.values()].flatMap((same) => same.map((cause, rank) => [cause, rank] as const)))
@@ -71,13 +74,13 @@ function inTurns(causes: readonly CauseGroup[]): readonly CauseGroup[] {
   return causes.toSorted((a, b) => rank(a) - rank(b))
 }
 
-/** The condition of a verdict matters more to the reader of a Check than a warning about its manifests. */
+/** Puts the warnings of verdicts "held only if" first, because they matter more to the reader of a Check than those about its manifests. */
 function conditionsFirst(warnings: readonly CauseGroup[]): readonly CauseGroup[] {
   const rank = ({ findings }: CauseGroup): number => (isConditionalVerdict(findings[0]!) ? 0 : 1)
   return warnings.toSorted((a, b) => rank(a) - rank(b))
 }
 
-/** Relates the number of errors in the verdict to the fewer blocks above it. */
+/** `The 12 errors have 3 causes. …` This explains why the verdict counts more errors than there are blocks above it. */
 function errorCountLines(causes: readonly CauseGroup[], paint: Colorize): Paragraph {
   const errors = causes.filter(({ findings }) => levelOf(findings[0]!) === 'error')
   const count = countFindings(errors.flatMap(({ findings }) => findings)).errors
@@ -181,6 +184,7 @@ function scenarioSummary({ applications }: Report, paint: Colorize): Paragraph {
   return parts.length > 0 ? [`${paint('bold', 'Scenarios')}: ${parts.join('; ')}. --verbose shows the tables.`] : []
 }
 
+/** Whether every expectation of a Check has held, with no remark or condition that the report would have to print. */
 const holdsPlainly = ({ expectations, outsideFiles, limit }: CheckResult): boolean =>
   !outsideFiles &&
   !limit &&
@@ -195,11 +199,18 @@ function checkLines({ checks }: Report, style: FindingStyle): Paragraph {
   ]
 }
 
-/** Other notes wait for `--verbose`, but a second search with a time budget would make other runs. */
+/**
+ * Explains the notes about searches with `--time`, which give the flags that repeat their runs. Other notes are explained only with
+ * `--verbose`, but these cannot wait for a second command, because a search that is limited by real time would then make other runs.
+ */
 const timeBudgetLines = (report: Report, style: FindingStyle): Paragraph =>
   allFindings(report).flatMap((finding) => (finding.rule === checkTimeBudgetRule.name ? explained(finding, style) : []))
 
-/** @param ending The blocks that follow, and share the screen. */
+/**
+ * The body of the short report: the Checks, the causes, and the other results. It explains one more cause at a time, for as long as the
+ * report fits the screen, and gives the remaining causes only their headlines.
+ * @param ending The blocks that follow, and share the screen.
+ */
 export function shortBlocks(
   whole: ReadableReport,
   exit: number,

@@ -40,7 +40,7 @@ import { minorQuestionLines } from './questions.ts'
 import type { Colorize } from './style.ts'
 
 const MAX_LINES_OF_TOPIC = 3
-/** A line gives up names and details until it is no longer than this. */
+/** If a line is longer than this, a shorter form of it is used, which has fewer names and details. */
 const MAX_WIDTH = 160
 /** Two rows of the screen, for the lines with several clauses. */
 const TWO_ROWS = 200
@@ -68,13 +68,16 @@ function applicationsText({ applications, base }: Report): string {
   return `${outcomeCounts(passed)}${where}: ${shortList(names, 70, (shown) => passed.length - shown)}.`
 }
 
-/** A pass covers only what was checked, while an error stands however much else was. The Config may have decided either. */
+/**
+ * Says what was checked, and which Config was used. A failed run leaves out the former, because an error stands however much else was
+ * checked. The Config is always named, because it may have decided either outcome.
+ */
 function checkedText(report: Report, hasFailed: boolean): string {
   const config = report.configFile ? `Configured by ${report.configFile}.` : ''
   return [hasFailed ? '' : scopeText(report), config].filter(Boolean).join(' ')
 }
 
-/** The user can best judge these assumptions, so they are the first to get names. */
+/** The topics whose assumptions the user can best judge. If the line has no room for all names, these topics get theirs first. */
 const NAMED_FIRST: readonly AssumptionTopic[] = ['input', 'objects', 'behavior', 'images']
 
 /** `Assumed: your images work like their stand-ins (acme/web:1); the cluster has what the files lack (Secret shop/db and 2 more); your add-ons work (1).` */
@@ -90,6 +93,7 @@ function assumptionsText(assumptions: readonly Assumption[]): string {
     return `Assumed: ${parts.join('; ')}.`
   }
   let widths: ReadonlyMap<AssumptionTopic, number> = new Map()
+  // Each topic starts with only a count. It then gets one name, 40 characters of names, and 80, as far as the line still fits.
   for (const width of [0, 40, 80])
     for (const topic of unique([...NAMED_FIRST, ...topics.map((one) => one.topic)])) {
       const wider = new Map([...widths, [topic, width]])
@@ -98,9 +102,14 @@ function assumptionsText(assumptions: readonly Assumption[]): string {
   return textWith(widths)
 }
 
-/** A skipped file is left out too, although the coverage does not count it, and it raises no question. */
+/**
+ * Something that was not checked: a gap in the coverage, or skipped files, which the coverage does not count and which raise no question.
+ */
 type Omission = LeftOut & { readonly isSkipped?: true }
 
+/**
+ * The gaps, followed by the skipped files by reason. Of those, the files that a .gitignore hides come first, as that may be an accident.
+ */
 function gapsOf(report: Report): readonly Omission[] {
   const skipped = [...groupBy(skippedWithoutGaps(report), ({ reason }) => reason)].map(([reason, same]): Omission => {
     const names = unique(same.map(({ file }) => file))
@@ -119,10 +128,11 @@ const gapCounts = (gaps: readonly LeftOut[]): string =>
 /** Explains the first gap if that fits, and counts the others. */
 function gapsText(report: Report, gaps: readonly Omission[]): string {
   const [first, ...others] = gaps as readonly [Omission, ...Omission[]]
+  // The numbers are the room for names, in characters. With 0, one name is shown, and with `undefined`, none.
   const forms = first.isSkipped
     ? [80, 40, 0, undefined].map((width) => leftOutText(report, first, width))
     : [80, 40, 0].map((width) => leftOutLine(report, first, width))
-  // The line is of no use without its remedy, which may be a long command.
+  // A single gap is never reduced to a count, because the line is of no use without its remedy, which may be a long command.
   if (others.length === 0) return firstThatFits(forms)
   const withOthers = forms.map((form) => `${form} (Also not checked: ${gapCounts(others)}.)`)
   return firstThatFits([...withOthers, `Not checked: ${gapCounts(gaps)}.`])
@@ -170,18 +180,23 @@ function adviceText({ findings }: AdviceLine): string {
   return fix && withFix.length <= TWO_ROWS ? withFix : `${cutToQuote(statement)} [${rule}]`
 }
 
-/** A Check answers its own question, and a finding tells any advice that bears on its verdict. The rest is only counted. */
+/**
+ * Leaves out the lines of advice if the input has only Checks. A Check answers its own question, and its findings already mention any
+ * advice that bears on its verdict. The last line of the report still counts the advice.
+ */
 function withoutAdviceOfChecks(report: ReadableReport): ReadableReport {
   const onlyChecks = report.applications.length === 0 && report.checks.length > 0
   return onlyChecks ? { ...report, advice: [] } : report
 }
 
-/** These decide how a run unfolds. */
+/** The topics of the assumptions that decide how a simulated run unfolds, and so whether a counterexample can happen. */
 const TOPICS_OF_RUNS: readonly AssumptionTopic[] = ['images', 'nodes', 'traffic']
 
 /**
- * Any assumption may hide a failure from what passed. An error in the manifests rests on none, because a doubt would
- * make it a warning. So a failed run names only the assumptions on which its Checks and scenarios rest.
+ * The assumptions that the summary names. After a pass, those are all, because any of them may hide a failure.
+ *
+ * A failed run names only the assumptions of its Checks and scenarios. An error in the manifests depends on none, because it would
+ * otherwise have been lowered to a warning.
  */
 function decisiveAssumptions(report: Report, hasFailed: boolean): readonly Assumption[] {
   if (!hasFailed) return allAssumptions(report)
@@ -195,7 +210,7 @@ function decisiveAssumptions(report: Report, hasFailed: boolean): readonly Assum
   return [...ofScenarios, ...ofChecks]
 }
 
-/** The verdict, below what qualifies it. */
+/** The last line, such as `Failed: 2 errors.` Above it stand the reason why the run cannot pass, and any replica of `--fix` to confirm. */
 export function verdictLines(report: ReadableReport, exit: number, paint: Colorize, hint = ''): Paragraph {
   const outcome = outcomeAt(report, exit)
   return [

@@ -64,7 +64,7 @@ function assumptionBlock(report: Report, style: FindingStyle): Paragraph {
   return topics.length > 0 ? [`${paint('bold', 'Assumptions')}${hint}`, ...topics] : []
 }
 
-/** In a long report, the errors have scrolled out of view. */
+/** Lists the applications that failed at the end of the report, because in a long one their errors have scrolled out of view. */
 function failedApplications({ applications }: Report, style: FindingStyle): Paragraph {
   const failed = withOutcome(applications, 'failed').map(({ name }) => name)
   if (applications.length < 2 || failed.length === 0) return []

@@ -1,7 +1,9 @@
 /**
- * Sets advice apart in the reports that people read. Advice is a warning about general good practice, or about something that is usually
- * deliberate. It takes one line for each rule, so that it does not bury the findings that predict a failure. So do unconfirmed warnings,
- * which depend on something that the checker cannot see. A finding that awaits an answer is neither: see `awaiting.ts`.
+ * Sets advice apart in the reports that people read. **Advice** is a warning about general good practice, or about something that is
+ * usually deliberate. It takes one line for each rule, so that it does not bury the findings that predict a failure.
+ *
+ * An **unconfirmed** warning, which depends on something that the checker cannot see, is shortened in the same way. A finding that may
+ * become an error once the user answers a question is neither: see `awaiting.ts`.
  */
 
 import { groupBy } from '../../../std/group-by.ts'
@@ -25,7 +27,10 @@ export interface AdviceOptions {
   readonly verbose?: boolean | undefined
 }
 
-/** A finding with a gap stays among the others, because the report counts what was not checked from them. */
+/**
+ * Whether a finding is an unconfirmed warning that may be set apart. One with a `gap`, which says that something was not checked, must stay
+ * among the findings, because the report counts the gaps from them.
+ */
 const dependsOnUnseen = (finding: Finding): boolean => !finding.gap && isUnconfirmed(finding)
 
 export interface ReadableNode extends GraphNode {
@@ -85,8 +90,9 @@ export interface AdviceLine {
   readonly command: string
 }
 
+/** The line for the advice of one rule, which begins with the description of that rule. */
 function adviceLine(rule: string, findings: readonly Finding[]): AdviceLine {
-  // The description of any other rule would claim a failure.
+  // If only these findings are advice, and not the whole rule, its description would claim a failure. The first finding is quoted instead.
   if (!ruleNamed(rule)!.isAdvice) return quotingLine(rule, findings)
   const description = ruleNamed(rule)!.description.replace(/\.$/, '')
   const at = findings.length > 1 ? 'first at' : 'at'
@@ -99,7 +105,7 @@ export const adviceLines = ({ advice = [] }: ReadableReport): readonly AdviceLin
 
 export const UNCONFIRMED_TITLE = 'Warnings that depend on what kubefold cannot see'
 
-/** A tool's error may contain whole objects. */
+/** A longer message is cut, because the error of a tool may contain whole objects. */
 const MAX_HEADLINE = 300
 
 /** The line quotes the first finding, so that a reader who knows the cluster can judge it. */
@@ -114,6 +120,7 @@ function quotingLine(rule: string, findings: readonly Finding[]): AdviceLine {
   return { findings, text, command: `kubefold explain ${rule}` }
 }
 
+/** One line for each rule. Its findings in files that may not be deployed get a separate line, which says so. */
 export const quotingLines = (findings: readonly Finding[]): readonly AdviceLine[] =>
   [...groupBy(findings, (finding) => `${finding.rule} ${whyNotDeployed(finding) !== undefined}`).values()].map((same) =>
     quotingLine(same[0]!.rule, same),

@@ -23,11 +23,11 @@ import type { ReadableReport } from './wording.ts'
 /** If more findings than this are in files that may not be in use, only a few of each rule are listed. */
 const MAX_UNUSED = 40
 const MAX_UNUSED_OF_RULE = 5
-/** So many findings get their source lines and their fix. */
+/** At most this many findings are shown with their source lines and their fix. */
 const MAX_EXPLAINED = 5
 
 export interface Listing {
-  /** The most useful first, each with the findings that stand below it. One whose findings all stand below earlier ones has none. */
+  /** The questions, the most useful first. `listed` is empty if all findings of a question already stand below other questions. */
   readonly questions: readonly { readonly question: OpenQuestion; readonly listed: readonly Finding[] }[]
   /** The findings that are shown in full. The others get one line. */
   readonly explained: ReadonlySet<Finding>
@@ -46,7 +46,7 @@ export function withAwaitingRemoved(report: Report): Report {
   return { ...without(report), applications: report.applications.map(without), checks: report.checks.map(without) }
 }
 
-/** What kubefold has misread tends to show in many places, and a real mistake in one. */
+/** Puts the findings of the rarest causes first. What kubefold has misread tends to show in many places, and a real mistake in one. */
 const rareFirst = (findings: readonly Finding[]): readonly Finding[] =>
   groupedByCause(findings)
     .toSorted((one, other) => one.length - other.length)
@@ -65,7 +65,7 @@ function findingsToOnlyCount(unused: readonly Finding[]): readonly Finding[] {
 const deservesDetail = (finding: Finding, { base }: Report): boolean =>
   isLikely(finding) || (base !== undefined && !mayBeUnused(finding))
 
-/** The first question to ask about a file that may not be in use is whether it is. */
+/** Whether a finding may be listed below this question. If its file may not be in use, only the question whether it is in use will do. */
 const belongsBelow = (finding: Finding, { text }: OpenQuestion): boolean => {
   const aboutUse = finding.doubts!.flatMap(({ about, question }) => (about === 'use' && question ? question.text : []))
   return aboutUse.length === 0 || aboutUse.includes(text)
@@ -89,7 +89,10 @@ function assignFindings(questions: readonly OpenQuestion[]): readonly QuestionWi
   })
 }
 
-/** @param isComplete Every finding is listed and explained. */
+/**
+ * Decides which questions are asked, which findings stand below each, and which of those are explained in full.
+ * @param isComplete Every finding is listed and explained.
+ */
 export function listingOf(report: ReadableReport, isComplete = false): Listing {
   const withOwn = assignFindings((report.questions ?? []).filter(isAwaited))
   const all = withOwn.flatMap(({ own }) => own)
@@ -106,9 +109,9 @@ export function listingOf(report: ReadableReport, isComplete = false): Listing {
   return { questions, explained, rest: onlyCounted.size > 0 ? rest : '' }
 }
 
-/** The questions of doubts whose answers can turn no finding into an error. */
+/** The questions whose answers can turn no finding into an error, apart from those about something that was not checked. */
 export const minorQuestions = ({ questions = [] }: ReadableReport): readonly OpenQuestion[] =>
   questions.filter((question) => !question.leftOut && !isAwaited(question))
 
-/** Whether a file with advice or a warning is in use is not worth a line of a short report. */
+/** Whether a minor question is asked in a short report. It is not if all of its findings are in files that may not be in use. */
 export const isWorthALine = ({ findings }: OpenQuestion): boolean => !findings.every(mayBeUnused)

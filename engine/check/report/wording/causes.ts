@@ -36,6 +36,7 @@ export interface CauseGroup {
 
 /** A text of the finding without what only says where the mistake is: its file and folder, the namespace, the container and list items. */
 function withoutLocation(text: string, { place, object = '' }: Finding): string {
+  // This takes `shop/` from `Deployment shop/web`.
   const namespace = / ([^\s/]+\/)/.exec(object)?.[1]
   const locations = [place.file, parentOf(place.file)].filter((path) => path !== '.' && path !== '')
   return text
@@ -47,7 +48,10 @@ function withoutLocation(text: string, { place, object = '' }: Finding): string 
     .replace(/\bcontainer "[^"]*"/g, 'container')
 }
 
-/** The same complaint, wherever it is. Two workloads that are not ready have one cause only if the evidence agrees too. */
+/**
+ * The key for step 1, which is the same for the same complaint, wherever it is. It includes the details under `because`, so two workloads
+ * that are not ready have one cause only if they are not ready for the same reason.
+ */
 function problemKey(finding: Finding): string {
   // Sources that are left out for one reason have one remedy.
   if (finding.isInconclusive && finding.gap) return [finding.rule, finding.gap.reason].join('\0')
@@ -61,7 +65,7 @@ function problemKey(finding: Finding): string {
   )
 }
 
-/** The same for the findings that one line causes, such as a line of a base or a template, which yields other objects in each release. */
+/** A key that is the same for the findings that one source line causes, such as a line of a base that several overlays use. */
 export const lineKey = (finding: Finding): string =>
   [levelOf(finding), finding.rule, placeText(finding.place), withoutValues(stableMessage(finding))].join('\0')
 
@@ -71,7 +75,7 @@ export const lineKey = (finding: Finding): string =>
 function mergedByLine(groups: readonly (readonly Finding[])[]): readonly (readonly Finding[])[] {
   const merged: Finding[][] = []
   const byLine = new Map<string, Finding[]>()
-  // An overlay may also rename the objects that the line refers to.
+  // An overlay may also rename the objects that the line refers to, so a name as in `Secret shop/db` is removed from the message.
   const keyOf = (finding: Finding): string =>
     lineKey({ ...finding, message: finding.message.replace(/(?<=\b[A-Z]\w+ )[\w.-]+\/[\w.-]+/g, '') })
   for (const group of groups) {
@@ -88,7 +92,10 @@ function mergedByLine(groups: readonly (readonly Finding[])[]): readonly (readon
   return merged
 }
 
-/** By severity, and then by the most important application that has them. Notes about gaps are left to the coverage. */
+/**
+ * All findings, sorted by severity, and then by the most important application that has them. Those that belong to the input as a whole
+ * come before those of any application. A note that only says what was not checked is left out, because the lines about coverage say that.
+ */
 export function rankedFindings(report: Report): readonly ReportedFinding[] {
   const ranks = new Map<string, number>()
   for (const application of byImportance(report.applications).toReversed()) {
@@ -105,7 +112,10 @@ export function rankedFindings(report: Report): readonly ReportedFinding[] {
   return bySeverity(ranked.map(({ finding }) => finding))
 }
 
-/** The required fields that a template leaves empty in one object have one cause, and so have the files that one kustomization lacks. */
+/**
+ * The key for step 3. The required fields that a template leaves empty in one object share a key, and so do the files that one
+ * kustomization lacks. Undefined for any other finding.
+ */
 function missingTogetherKey(finding: Finding): string | undefined {
   const { rule, place, object, foldPattern, cause } = finding
   const lacksValues = foldPattern === REQUIRED_FIELD_PATTERN && /(?:^|\/)templates\//.test(place.file)

@@ -25,7 +25,7 @@ export function versionText({ kubernetesVersion }: Report): string {
 
 const NAMES_WIDTH = 120
 
-/** A gap that the base has too counts as accepted, although the user has accepted nothing. */
+/** Says why a gap does not count against the run: the user has accepted it, or the base, with which a change is compared, has it too. */
 function whyAllowed(report: Report): string {
   const acceptors = allAccepted(report).map(({ acceptedBy }) => acceptedBy)
   if (!acceptors.includes('base')) return 'as accepted'
@@ -77,7 +77,10 @@ function partlyDecidedText(checks: readonly CheckResult[], namesWidth: number): 
   return `Not decided: ${all.filter(isOpenExpectation).length} of ${all.length} expectations of ${shortList(names, namesWidth)}.`
 }
 
-/** A Check with a decided expectation is not called left out. It gets a line of its own, and `rest` has the other gaps. */
+/**
+ * Gives the Checks of which only some expectations were decided a line of their own, so that they are not called "not checked". `rest` is
+ * the report without the expectations of those Checks, from which the caller lists the other gaps.
+ */
 export function partlyDecidedApart(
   report: Report,
   namesWidth = NAMES_WIDTH,
@@ -144,6 +147,9 @@ export const outcomeCounts = (applications: readonly ApplicationResult[]): strin
     .map(([count, outcome], index) => `${index === 0 ? counted(count, 'application') : count} ${outcome}`)
     .join(', ')
 
-/** The name of an application of several folders ends as a list that is cut does, so a list rewords it. */
+/**
+ * The name of an application as an item of a list. One that consists of several folders has a name such as `k8s and 2 more`, which would
+ * look like the end of a shortened list, so it becomes `k8s (with 2 other folders)`.
+ */
 export const listedName = (name: string): string =>
   name.replace(/ and (\d+) more$/, (_, count: string) => ` (with ${counted(Number(count), 'other folder')})`)

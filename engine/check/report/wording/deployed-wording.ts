@@ -2,7 +2,8 @@
  * Writes the line of a report that says which applications kubefold takes to be deployed, and why. For example: "Deployed: k8s (kubectl
  * apply at Makefile:2:2)."
  *
- * Each application has one of the four standings in `TITLES`, and the line has a sentence for each standing that occurs.
+ * The **standing** of an application says how sure kubefold is that it is deployed as it was checked. `TITLES` has the four standings, and
+ * the line has a sentence for each that occurs.
  */
 
 import { groupBy } from '../../../std/group-by.ts'
@@ -31,6 +32,7 @@ const TITLES = {
 
 type Standing = keyof typeof TITLES
 
+/** What kubefold does not know about an application, and about what is done to its files on their way to the cluster. */
 const doubtsOf = ({ doubts = [], findings }: ApplicationResult): readonly Doubt[] => [
   ...doubts,
   ...findings.flatMap((finding) => finding.doubts ?? []).filter(({ about }) => about === 'content'),
@@ -44,7 +46,10 @@ function standingOf(application: ApplicationResult): Standing {
   return doubtsOf(application).length > 0 ? 'doubted' : 'deployed'
 }
 
-/** The reason of a guess is the message of its assumption, which leaves out its subject and may go on to give advice. */
+/**
+ * The reason of a doubt, as a clause. If the doubt comes from a guess, its reason is the message of an assumption. That message does not
+ * say what it is about, and may go on to give advice, so this puts the subject in front, and cuts it at the first full stop or semicolon.
+ */
 function doubtClause({ reason }: Doubt, { assumptions }: ApplicationResult): string {
   const guess = assumptions.find(({ message }) => message === reason)
   return guess ? `${guess.subject}: ${reason.replace(/[.;](\s.*)?$/s, '')}` : reason
@@ -68,7 +73,7 @@ function listsOf(standing: Standing, applications: readonly ApplicationResult[],
   return verbose ? items : [shortList(items, LIST_WIDTH, countRest)]
 }
 
-/** One line, or with `verbose` one for each reason. A chart on its own needs none. */
+/** One line, or with `verbose` one for each reason. There is none if the input has only charts that were checked with their own values. */
 export function deployedLines(report: Report, verbose = false): readonly string[] {
   const known = byImportance(withoutUnchanged(report).applications).filter(
     ({ evidence }) => evidence && evidence.type !== 'ci-values',

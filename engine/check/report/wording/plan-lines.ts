@@ -1,4 +1,4 @@
-/** Turns a plan into diff-like lines, which the text and Markdown reports escape and print. */
+/** Turns a plan, which lists what a change creates, updates and deletes, into diff-like lines for the text and Markdown reports. */
 
 import { counted } from '../../../std/plural.ts'
 import type { ChangeResult, FieldChange, ObjectChange } from '../../model/results/change-result.ts'
@@ -60,7 +60,7 @@ const OBJECT_SIGNS = { create: '+', update: '~', replace: '!', delete: '-', leav
 
 const FIELD_SIGNS = { added: '+', removed: '-', changed: '~' } as const
 
-/** If a list is cut, what is hardest to undo stays. */
+/** The order in which objects are listed. What is hardest to undo comes first, so that it is still shown if the list is cut. */
 const URGENCY: readonly ObjectChange['action'][] = ['delete', 'replace', 'leave', 'create', 'update']
 
 const urgencyOf = ({ action, isRejected }: ObjectChange): number => (isRejected ? -1 : URGENCY.indexOf(action))
@@ -96,6 +96,7 @@ const withoutFields = (change: ObjectChange, isDropped: (field: FieldChange) => 
 export const changesOnlyVersionLabels = ({ action, fields, isRejected }: ObjectChange): boolean =>
   action === 'update' && !isRejected && fields.length > 0 && fields.every(({ isVersionLabel }) => isVersionLabel)
 
+/** A change that all changed objects have is shown only once if there are at least this many of them. */
 const MIN_SHARING = 3
 
 const fieldChangeKey = (field: FieldChange): string => `${field.change} ${fieldText(field)}`
@@ -108,7 +109,10 @@ function commonFields(objects: readonly ObjectChange[]): readonly FieldChange[] 
   return changed[0]!.fields.filter((field) => keys.every((own) => own.has(fieldChangeKey(field))))
 }
 
-/** A new chart version relabels every object, so those labels are only counted. */
+/**
+ * The lines of the objects in a shortened plan. A change that all of them have is shown once. Objects in which only version labels change
+ * are just counted, because a new version of a chart relabels every object.
+ */
 function foldedObjectLines(objects: readonly ObjectChange[], limits: PlanLimits): readonly PlanLine[] {
   const notable = objects
     .filter((one) => !changesOnlyVersionLabels(one))

@@ -1,4 +1,6 @@
-/** Builds the phrases that describe a plan, which each report format then escapes. */
+/**
+ * Builds the phrases that describe a plan, which lists what a change would do when compared with `--base`. Each report format escapes them.
+ */
 
 import { groupBy } from '../../../std/group-by.ts'
 import { counted } from '../../../std/plural.ts'
@@ -68,7 +70,10 @@ const SUMMARY_GROUPS = [
   'unchanged',
 ] as const
 
-/** The status `changed` is split, because an application also has it if only its delivery or its surroundings may differ. */
+/**
+ * The group in which an application is counted. The status `changed` is split, because an application may have it although no object
+ * differs, as when only the way in which it is deployed has changed.
+ */
 function summaryGroupOf(change: ChangeResult): (typeof SUMMARY_GROUPS)[number] {
   if (change.status !== 'changed') return change.status
   const changesObjects = change.plan !== undefined && change.plan.objects.length > 0
@@ -79,7 +84,7 @@ function summaryGroupOf(change: ChangeResult): (typeof SUMMARY_GROUPS)[number] {
 
 const baseNameText = (name: string): string => (name === '-' ? 'standard input' : name)
 
-/** What the verdicts of Checks do not cover, although the command line may suggest it. */
+/** Says what the Checks have not tested, where flags such as `--audit` and `--base` may suggest that they have. Empty otherwise. */
 export function checkScopeText({ base, checks, liveSources, audited }: Report): string {
   if (audited) return `Audited ${audited} at one moment. Nothing was simulated, so steps and faults were not run.`
   if (!base || checks.length === 0) return ''
@@ -113,7 +118,7 @@ function comparisonText({ base, applications, checks, notRendered }: Report): st
   return counts.length > 0 ? `Compared with ${name}: ${counts.join(', ')}.${partial}` : `Compared with ${name}.`
 }
 
-/** The simulation starts from working objects, whatever their state in the cluster is. */
+/** Warns that the real cluster has problems, or that its health is unknown. The simulation starts from working objects either way. */
 function liveHealthText({ liveHealth }: Report): string {
   if (!liveHealth) return ''
   if (liveHealth === 'ignored') return 'A snapshot has no status, so the health of the live objects is ignored.'

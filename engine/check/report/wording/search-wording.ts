@@ -1,7 +1,7 @@
 /**
  * Builds the phrases about `--search-values`, which each report format then escapes.
  *
- * That flag renders a chart with generated values to find some that fail.
+ * That flag renders a chart with generated values to find some that fail. One combination of values is called a candidate.
  */
 
 import { groupBy } from '../../../std/group-by.ts'
@@ -41,7 +41,10 @@ export function searchText(search: ValuesSearch): string {
 
 const MAX_LISTED_CHARTS = 5
 
-/** A line for each chart. Unless `listsAll` is set, many charts share one, and the coverage counts those that were left out. */
+/**
+ * A line for each chart. Unless `listsAll` is set, many charts share one line with their totals. It omits the charts that could not be
+ * searched, because the lines about coverage count those.
+ */
 export function searchLines({ searches, base }: Report, listsAll = false): readonly string[] {
   if (!searches) return []
   if (searches.length === 0) return [`Searched no values, because ${base ? 'no chart changed' : 'there is no chart'}.`]

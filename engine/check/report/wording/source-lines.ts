@@ -1,6 +1,6 @@
 /**
- * Reads the source text that a report quotes around a problem. It comes from the disk, from standard input, or from the
- * base.
+ * Reads the source text that a report quotes around a problem. It comes from the disk, from standard input, or from the earlier revision
+ * that `--base` names.
  */
 
 import { lazy, lazyTable } from '../../../std/cache.ts'
@@ -17,7 +17,7 @@ import { maskSource, type QuotableSource } from '../mask/mask-source.ts'
 import { presumesUnderstanding } from '../mask/understood.ts'
 import { allAccepted, allFindings } from '../results/findings.ts'
 
-/** The text as it is. A report quotes it only through `lineReader`. */
+/** Returns the text of a file, with its secrets. A report may quote it only through `lineReader`, which masks them. */
 export type ReadSource = (file: string) => string | undefined
 
 /** Only regular files are read: opening a named pipe a second time would block. */

@@ -1,4 +1,7 @@
-/** Sets the suggestions of `--search-values` apart from the other findings, and gives each one line. Each format escapes the lines. */
+/**
+ * Sets the suggestions of `--search-values` apart from the other findings, and gives each one line, which each format then escapes. A
+ * **suggestion** is a failure that may be the fault of the values that the search made up, and not of the chart.
+ */
 import { type Finding, placeText } from '../../model/findings/finding.ts'
 import { isSuggestion } from '../../model/findings/grade.ts'
 import type { Report } from '../../model/results/report.ts'

@@ -10,7 +10,9 @@ import type { CauseGroup } from './causes.ts'
 /** The sentence that refers to the first finding takes a line itself, so replacing a single line would save nothing. */
 const MIN_REPLACED_LINES = 2
 
-/** The number of lines with which both start. The times of a run are padded to its longest, so indentation does not count. */
+/**
+ * The number of equal lines at the start of both lists. Indentation is ignored, because each timeline pads its times to its longest one.
+ */
 function sharedLineCount(lines: readonly string[], told: readonly string[]): number {
   const difference = lines.findIndex((line, index) => line.trim() !== told[index]?.trim())
   return difference < 0 ? lines.length : difference

@@ -42,7 +42,7 @@ export interface ReadableReport extends Report {
   readonly unconfirmed?: readonly Finding[]
   /** The questions of the whole report, also of the findings that are set apart. */
   readonly questions?: readonly OpenQuestion[]
-  /** The line that names `--self-contained`. It may rest on findings that are set apart. */
+  /** The line that suggests `--self-contained`. It is computed in advance, because it may depend on findings that are set apart. */
   readonly selfContainedOffer?: string
   /** For a verbose report, which sets nothing apart, the report whose counts the verdict gives. */
   readonly countedAs?: ReadableReport
@@ -64,7 +64,10 @@ export const roundedTime = (time: Millis): string =>
 const present = (parts: readonly (string | false | undefined)[]): readonly string[] =>
   parts.filter((part): part is string => Boolean(part))
 
-/** The fix, or else the remedy of the gap. The gap of a finding that awaits an answer only points back to the finding. */
+/**
+ * What the user should do: the fix of the finding, or else the way to get its gap checked. A finding that awaits an answer does not get the
+ * latter, which would only point back to the finding itself.
+ */
 export const fixOrRemedyOf = (finding: Finding): string | undefined =>
   finding.fix ?? (awaitsAnswer(finding) ? undefined : finding.gap?.remedy)
 
@@ -73,7 +76,10 @@ export const detailsOf = (finding: Finding): readonly string[] =>
 
 const MAX_OUTSIDE_FILES = 3
 
-/** Shows what a Check, which may be untrusted, read beyond the paths given. Of many files, those that share a folder are given as that folder. */
+/**
+ * Lists the files that a Check has read outside the paths that the user gave, because the Check may be untrusted. If there are many, those
+ * that share a folder are given as that folder.
+ */
 export function outsideFilesText(files: readonly string[]): string {
   const folders = [...new Set(files.map((file) => file.replace(/[^/]*$/, '')))].filter((one) => !/^[./]*$/.test(one))
   const outermost = folders.sort((one, other) => one.length - other.length)
@@ -124,7 +130,7 @@ function uncheckedFilesText(report: Report): string | undefined {
   return count > 0 ? `${counted(count, 'file')} not checked` : undefined
 }
 
-/** A Check whose failure is accepted stopped there, so its other expectations were not tested. */
+/** Counts the Checks whose failure is accepted, and which stopped at that failure before their other expectations were decided. */
 function undecidedChecksText({ checks }: Report): string | undefined {
   const open = checks.filter(
     ({ isWaived, expectations }) => isWaived && expectations.some(({ verdict }) => verdict === 'undecided'),
@@ -160,7 +166,7 @@ const ranPods = (application: ApplicationResult): boolean => simulatedWorkloadsO
 const unreadyObjectsOf = (applications: readonly ApplicationResult[]): readonly ObjectResult[] =>
   applications.flatMap(checkedObjectsOf).filter(({ verdict }) => verdict === 'not ready')
 
-/** Follows a count of workloads, so other objects, such as their Services, are counted apart. */
+/** `2 not ready, along with 1 other object`. The text follows a count of workloads, so objects such as Services are counted apart. */
 function unreadyWorkloadsText(applications: readonly ApplicationResult[]): string | undefined {
   const unready = unreadyObjectsOf(applications)
   if (unready.length === 0) return undefined
@@ -172,7 +178,10 @@ function unreadyWorkloadsText(applications: readonly ApplicationResult[]): strin
   return workloads > 0 ? `${workloads} not ready, along with ${otherObjects}` : `${otherObjects} not ready`
 }
 
-/** After an error the time would mislead, since it covers only the objects that were accepted. Without Pods, nothing became ready. */
+/**
+ * `2 not ready`, or `ready after 23s`. There is no time after an error, since it would cover only the objects that were accepted. Nor is
+ * there one if no Pod ran.
+ */
 function readinessText(applications: readonly ApplicationResult[]): string | undefined {
   const unready = unreadyObjectsOf(applications).length
   if (unready > 0) return `${unready} not ready`
@@ -197,7 +206,10 @@ export function applicationText(application: ApplicationResult): string {
   ]).join(', ')
 }
 
-/** `objects` has only what was accepted. A custom resource that fails its schema is not in `rejected` either, but has a finding. */
+/**
+ * Counts the invalid objects. Most are in `rejected`, but a custom resource that fails its schema only has a finding. An object does not
+ * count if it is also in `objects`, which lists what the API server has accepted, or if it fails only with values from `--search-values`.
+ */
 function countRejected({ objects, rejected = [], findings, accepted = [] }: ApplicationResult): number {
   const invalid = [...findings, ...accepted].filter(({ rule, trigger }) => rule === 'invalid-manifest' && !trigger)
   const titles = new Set([...rejected, ...invalid.flatMap(({ object }) => object ?? [])])
@@ -224,7 +236,9 @@ function inputText(report: Report, applications: readonly ApplicationResult[]): 
   return `Checked ${whatFrom}${counted(files, 'file')}${where}`
 }
 
-/** If the live objects are failing, "ready" must not pass for their state. */
+/**
+ * The readiness of the workloads. If the real objects are failing, it adds "in the simulation", so that it is not taken for their state.
+ */
 function simulatedReadinessText(
   { liveHealth }: Report,
   applications: readonly ApplicationResult[],
@@ -295,7 +309,10 @@ export interface ScenarioTable {
   readonly notes: readonly string[]
 }
 
-/** A rollback is one operation, so its workloads share their causes. */
+/**
+ * A text such as `web: CAUSE` for each workload that has a cause. A rollback is one operation, so its workloads with one cause share a
+ * text.
+ */
 function causeTexts(scenario: ScenarioResult['scenario'], workloads: readonly WorkloadOutcome[]): readonly string[] {
   const unhealthy = workloads.filter(({ cause }) => cause)
   const groups = groupBy(unhealthy, ({ workload, cause }) => (scenario === 'rollback' ? cause! : workload))
@@ -370,8 +387,10 @@ export const skippedWithoutGaps = (report: Report, listsAll = false): readonly S
   (listsAll ? report.skipped : relevantSkipped(report)).filter(({ isLeftOut }) => !isLeftOut)
 
 /**
- * The same for findings that share an explanation, and undefined for one whose whole text decides that: an error, or one with its own
- * timeline or commands. The errors of `--no-assumptions` are folded.
+ * A key that is the same for findings that can share one explanation, such as all warnings of one lint.
+ *
+ * Undefined if only the whole text can tell, as for an error, or a finding that has its own timeline or its own values from
+ * `--search-values`. The errors of `--no-assumptions` are an exception, and have a key.
  */
 export function foldKey(finding: Finding): string | undefined {
   const { rule, isLint, message, because, fix, foldPattern } = finding

@@ -23,7 +23,7 @@ export interface Outcome {
   readonly assumptions: readonly Assumption[]
 }
 
-/** Returns undefined if the values are not plausible after all. */
+/** Checks the input again with other values. It returns undefined if it turns out that the user cannot have meant those values. */
 export type CheckWithValues = (values: OtherValues) => Outcome | undefined
 
 export const isRaisedToError = (finding: Finding, config: Config): boolean =>
@@ -38,8 +38,9 @@ const failsUnder =
 const isNamespaceTitle = (title: string): boolean => title.startsWith('Namespace ')
 
 /**
- * Identifies a problem in a way that is the same in both checks. Objects have other titles in another namespace, so this is normally its
- * place in the files. A missing Namespace is reported at its first use, which may move, so it is identified by its title.
+ * Identifies a problem in a way that is the same in both checks. An object such as `Service default/web` is called differently in another
+ * namespace, so this is normally its place in the files. A missing Namespace is reported at its first use, which may move, so it is
+ * identified as `Namespace shop`.
  */
 function siteOf(finding: Finding): string {
   const missing = objectNotInInput(finding)
@@ -50,9 +51,11 @@ const isBrokenLink = (finding: Finding): boolean =>
   isDanglingReference(finding) && !isNamespaceTitle(objectNotInInput(finding) ?? '')
 
 /**
- * Where something fails, or refers to an object that is not there. The latter counts because a move to another namespace also takes away
- * the evidence for an error, such as the Secret whose name a Pod has misspelt. For the same reason, a call that fails counts even as a
- * warning.
+ * The sites (see `siteOf`) at which something fails, or refers to an object that is not there.
+ *
+ * A missing object counts even if it is no error, because a move to another namespace can lower an error without curing it. If a Pod
+ * misspells the name of a Secret, the move takes away that Secret, which showed the mistake. For the same reason, a connection between
+ * workloads that fails counts even as a warning.
  */
 function problemSites({ findings, assumptions }: Outcome, config: Config): ReadonlySet<string> {
   const isProblem = (finding: Finding): boolean =>
@@ -99,12 +102,16 @@ function choicesOf(variables: readonly Variable[]): readonly (readonly OtherValu
   return choices.slice(1).toSorted((one, other) => one.length - other.length)
 }
 
+/** The result of checking again with one choice of other values: the errors that have gone away. */
 interface Trial {
   readonly choice: readonly OtherValue[]
   readonly cured: readonly Finding[]
 }
 
-/** Gives the doubts of each error that rests on a chosen value. `variablesOf` is called only if there is an error. */
+/**
+ * Finds the choice of other values that cures the most errors. For each of those errors, it returns the doubts, which tell the user which
+ * value kubefold had to guess. `variablesOf` is called only if there is an error.
+ */
 export function doubtsByOtherValues(
   outcome: Outcome,
   variablesOf: () => readonly Variable[],

@@ -6,8 +6,8 @@
  * - A Helm release has the name of its chart. It may also have one that a reference implies, such as `prod` for `prod-config`.
  * - A made-up StorageClass binds a volume when the scheduler places a Pod. The real claim may be bound already.
  *
- * What else is made up needs no variable. Inferred nodes and placeholders are made to suit the Pods that use them, and a program that
- * fails on made-up data is replaced by a stand-in.
+ * Each of these three is a **variable**. The other things that kubefold makes up need none. Inferred nodes and placeholders are made to
+ * suit the Pods that use them, and a program that fails on made-up data is replaced by a stand-in.
  */
 import { pathArgument } from '../../../std/shell-word.ts'
 import { WHAT_EXISTS, withEvidence } from '../../findings/doubts.ts'
@@ -31,7 +31,7 @@ export interface OtherValues extends InstallTarget {
 
 export interface OtherValue {
   readonly values: OtherValues
-  /** For an error that does not occur with this value. It names the fact that decides. */
+  /** What the report says about an error that does not occur with this value, and the question that it asks the user. */
   readonly doubt: Doubt
   /** It is a namespace that a NetworkPolicy admits. A move there would let through whatever the policy blocks by mistake. */
   readonly evadesPolicy?: boolean
@@ -88,11 +88,14 @@ const BOUND_CLAIMS: OtherValue = {
   },
 }
 
-/** For a Pod that the scheduler places, it makes no difference when its claim is bound. */
+/** Whether a workload sets `nodeName`. Only then does it matter when claims are bound, because its Pods never pass the scheduler. */
 const bypassesScheduler = (manifests: readonly Manifest[]): boolean =>
   indexManifests(manifests).workloads.some(({ spec }) => spec.nodeName)
 
-/** @param sides One application, or its revisions before and after a change. They are installed with the same values. */
+/**
+ * The other values to try for the namespace, the release name and the binding of claims. A list is empty if there is nothing to vary.
+ * @param sides One application, or its revisions before and after a change. They are installed with the same values.
+ */
 export function variablesOf(sides: readonly Installed[], context: NamespaceContext): readonly Variable[] {
   const guessed = sides.findLast(({ isNamespaceGuessed }) => isNamespaceGuessed)
   const manifests = sides.flatMap((side) => side.manifests)

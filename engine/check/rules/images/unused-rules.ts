@@ -21,14 +21,19 @@ export interface ImageUse {
 export const possibleImagesIn = (script: string): readonly ImageUse[] =>
   unique(script.split(/[\s='",;{}[\]\\]+/)).map((image) => ({ image }))
 
-/** The words that are unlikely to be anything but an image. `web` and `deployment/web` are not among them. */
+/**
+ * The words that have a tag, as in `web:2`, or a registry, as in `ghcr.io/web`, and so are probably images. `deployment/web` has neither.
+ */
 export const taggedImagesIn = (script: string): readonly ImageUse[] =>
   possibleImagesIn(script).filter(({ image = '' }) => /:\w|\.\w+\/./.test(image))
 
-/** These can put an image together from parts, as `helm upgrade --set tag=2` does. */
+/** Whether a script may put an image together from parts, with a shell variable or a tool, as `helm upgrade --set tag=2` does. */
 export const mayAssembleImages = (script: string): boolean => /\$|\b(helm|kustomize|sed|yq)\b| -k /.test(script)
 
-/** The image that differs from a pattern only in its registry, its path or its tag. */
+/**
+ * Finds an image with the same last name as the pattern `match`, and returns the pattern that would match it. If only the tag differs, that
+ * is the image itself. Otherwise it is the repository of the image with the tag of `match`.
+ */
 export function namesakeOf(match: string, images: readonly string[]): string | undefined {
   const repository = withoutTagAndDigest(match)
   const tag = match.slice(repository.length)
@@ -66,7 +71,10 @@ export function whyUnused(
   return { type: 'unmatched-rule', match: rule.match, container: rule.container, suggestion }
 }
 
-/** A rule with `*` may follow specific rules that happen to cover every container. It is a default unless they also match a made-up image. */
+/**
+ * Whether a rule with `*` is a default that is merely not needed today, because the rules before it happen to cover every container. To
+ * tell, this makes up an image by putting `other` in place of each `*`. If an earlier rule matches even that, the rule is no such default.
+ */
 export const isSpareDefault = (rule: ImageRule, rules: readonly ImageRule[]): boolean =>
   rule.match.includes('*') &&
   !ruleOfImage(rules.slice(0, rules.indexOf(rule)), rule.match.replaceAll('*', 'other'), rule.container)

@@ -29,6 +29,7 @@ export const PROBES = ['startupProbe', 'readinessProbe', 'livenessProbe'] as con
 
 type Port = number | string | undefined
 
+/** The port that a probe tests. Undefined if it has none, or if it sets `host`, and so may test another program. */
 export function probedPort(probe: Probe | undefined): Port {
   const { httpGet, tcpSocket, grpc } = probe ?? {}
   return httpGet?.host || tcpSocket?.host ? undefined : (httpGet ?? tcpSocket ?? grpc)?.port
@@ -44,7 +45,7 @@ const portsOfService = (service: Manifest | undefined): readonly ServicePort[] =
 /** What one revision says about the ports of a workload. */
 interface PortFacts {
   readonly containers: readonly Container[]
-  /** The text of all that can tell its programs where to listen. */
+  /** All text that may tell its programs where to listen: commands, variables, volumes, and the data of its ConfigMaps and Secrets. */
   readonly settings: string
   /** The ports that its containers declare, and that its probes and Services use. */
   readonly ports: readonly Port[]
@@ -93,6 +94,7 @@ function revisionsOf(lintInput: LintInput, manifest: Manifest): Revisions | unde
   return before && after && jsonEquals(imagesOf(before), imagesOf(after)) ? { before, after } : undefined
 }
 
+/** The `containerPort` that has this name or number. Undefined if no container declares it. */
 const declaredNumber = ({ containers }: PortFacts, port: Port): number | undefined =>
   containers
     .flatMap(({ ports }) => ports ?? [])
@@ -102,7 +104,10 @@ const isInSettings = ({ settings }: PortFacts, port: number): boolean => setting
 
 const isMentioned = (facts: PortFacts, port: number): boolean => facts.ports.includes(port) || isInSettings(facts, port)
 
-/** `PORT=8080` or `--listen-address=:8080`, but not `DB_PORT=5432`, which is the port of another program. */
+/**
+ * Matches a setting that tells a program where to listen, and captures the port. It matches `PORT=8080` and `--listen-address=:8080`, but
+ * not `DB_PORT=5432`, which is the port of another program.
+ */
 const LISTEN_SETTING =
   /(?:^| --?)(?:(?:(?:http|grpc|server|app|listen)[-_.])?port|(?:listen|bind)(?:[-_]addr(?:ess)?)?)[= ](?:[\d.]*:)?(\d+)\b/gim
 
@@ -122,6 +127,7 @@ function programMovedAlone({ before, after }: Revisions, subject: string, port: 
 }
 
 /**
+ * Reports either of the two errors at the top of this file, for one probe or one port of a Service.
  * @param subject Starts the message, and is followed by a port.
  * @param former The port of the probe or the Service in the base, as a number or a name.
  * @param current Its port after the change.
@@ -134,7 +140,7 @@ function oneSidedMove(revisions: Revisions, subject: string, former: Port, curre
   if (from === to) return programMovedAlone(revisions, subject, from)
   // The probe or the Service has moved. That is right if the program may have moved too, or if it listens on both ports.
   if (before.settings !== after.settings) return undefined
-  // A name that stays while its number changes is no new declaration.
+  // If the probe or the Service keeps the name of its port, and only the number behind that name changes, no new port has been declared.
   const isNewPortDeclared = current !== former && declaredNumber(after, current) !== undefined
   // A change that leaves no trace of the old port, or that moves to a port which the base knows, may repair the base.
   const mayBeRepair = !isMentioned(after, from) || isMentioned(before, to)
@@ -158,6 +164,7 @@ export function movedProbePort(
   return oneSidedMove(revisions, subject, probedPort(former), probedPort(container[field]))
 }
 
+/** Reports a port of a Service only if the move is wrong for every workload that the Service selects. */
 export function movedTargetPort(current: ServicePort, { lintInput, manifest }: LintContext): LintProblem | undefined {
   const { changedObjects } = lintInput
   if (!changedObjects || hasDummyValue(lintInput, manifest, ['spec'])) return undefined

@@ -7,7 +7,8 @@
  * that of its database, it becomes a finding of the rule `not-working`. That happens only if kubefold knows enough to be sure: a password
  * that it has made up proves nothing.
  *
- * Each answer of the diagnosis is a chain, which leads from the symptom to the root cause.
+ * This diagnosis of the whole cluster is called a **survey**. Each of its answers is a **chain** of causes, which leads from the symptom to
+ * the root cause.
  */
 
 import type { Reporting } from '../../../diagnosis/causes/definition.ts'
@@ -39,7 +40,9 @@ import { isEnabled, lintNamed } from '../lints/lints.ts'
 
 type Options = Installation['options']
 
-/** A client may have several calls that fail, each with its own cause. */
+/**
+ * Whether the finding is about a failed connection to another host than the chain is. A client may have several, each with its own cause.
+ */
 function isAboutOtherCall(finding: Finding, chain: Chain): boolean {
   const host = failedCallOf(finding)?.address.host
   return (
@@ -48,7 +51,12 @@ function isAboutOtherCall(finding: Finding, chain: Chain): boolean {
   )
 }
 
-/** The findings that may report the root: those at its field, those of the nearest object in the chain, or those of a user of its object. */
+/**
+ * The findings that probably report the same fault as the chain. The first of these groups that is not empty is taken:
+ * 1. those at the field of the root cause,
+ * 2. those about an object of the chain, the nearest to the root cause first,
+ * 3. those about an object that refers to the object of the root cause.
+ */
 function findingsAbout(
   chain: Chain,
   candidates: readonly Finding[],
@@ -69,6 +77,7 @@ function findingsAbout(
   return [...ofObjects, atField].findLast((found) => found.length > 0) ?? []
 }
 
+/** Adds the root cause to a finding. Where the definition of the cause asks for it, the finding gets its sentence and its fix too. */
 function withRoot(finding: Finding, chain: Chain, { addsDetail, replacesFixOf }: Reporting): Finding {
   const root = rootOf(chain)
   // The text of a failed call already has the sentence of the diagnosis.
@@ -101,7 +110,10 @@ function isKnown(needed: Reporting['needs'], namespace: string, deployed: Deploy
   }
 }
 
-/** A person or an operator may write the endpoints of a Service without a selector. Undefined if that is assumed. */
+/**
+ * The cause to report for a Service that has no selector and no endpoints. A person or an operator may write those endpoints, so this is
+ * undefined if they are known or assumed to exist in the real cluster.
+ */
 function absentEndpointsCause(chain: Chain, { setup }: DeployedCluster, options: Options): NotWorkingCause | undefined {
   const { namespace = '', name } = rootOf(chain).object!
   const target = { kind: 'Endpoints', namespace, name }
@@ -144,7 +156,7 @@ function ownFinding(
 
 const isTooLargeToTrace = ({ setup }: DeployedCluster): boolean => setup.input.workloads.length > MAX_TRACED_WORKLOADS
 
-/** States what the survey leaves out. */
+/** If there are too many workloads to trace their connections, returns the assumption that those connections work. */
 export function surveyAssumptions(deployed: DeployedCluster): readonly Assumption[] {
   if (!isTooLargeToTrace(deployed)) return []
   const { workloads } = deployed.setup.input
@@ -153,6 +165,10 @@ export function surveyAssumptions(deployed: DeployedCluster): readonly Assumptio
   return [{ topic: 'behavior', subject, message, place: workloads[0]!.manifest.place }]
 }
 
+/**
+ * Merges the root causes that the diagnosis finds into the findings of the rules. If exactly one finding reports the same fault, it gets
+ * the root cause. If none does, a finding of `not-working` may be added. If several do, they stay as they are.
+ */
 export function withSurvey(
   reported: readonly Finding[],
   deployed: DeployedCluster,

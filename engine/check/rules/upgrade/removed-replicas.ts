@@ -1,4 +1,6 @@
-/** Finds the workloads that a simulated upgrade has scaled down to the default of one replica. */
+/**
+ * Finds the workloads that a simulated upgrade has scaled down to the default of one replica, because the change removes `spec.replicas`.
+ */
 import { jsonAtPath } from '../../../std/json-value.ts'
 import type { SimulatedUpgrade } from '../../deploy/upgrade/attempt.ts'
 import { replicasRemovedRule } from '../../findings/changes/replicas-removed.ts'
@@ -11,6 +13,7 @@ const setsReplicas = ({ object }: Manifest): boolean => typeof jsonAtPath(object
 
 export const removedReplicasFindings = ({ from, to, manifests, monitor }: SimulatedUpgrade): readonly Finding[] =>
   monitor.tracks.flatMap(({ workload, points }) => {
+    // `points` has the numbers of replicas of the workload over the time of the upgrade.
     const initial = points[0]?.desired ?? 0
     if (initial <= 1 || !points.some(({ desired }) => desired === 1)) return []
     const isWorkload = (manifest: Manifest): boolean => titleOf(manifest) === workload.title

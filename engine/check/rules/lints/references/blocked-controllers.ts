@@ -1,7 +1,7 @@
 /**
- * Reports an Ingress or a route whose Pods have NetworkPolicies that allow the port, but not for the controller that sends the requests. For example,
- * a policy that admits only the namespace `monitoring` makes the Ingress answer 504. Where the controller runs is rarely in the input, so each
- * finding has a doubt.
+ * Reports an Ingress or a route whose Pods have NetworkPolicies that allow the port, but not for the controller that sends the requests.
+ * For example, a policy that admits only the namespace `monitoring` makes the Ingress answer 504. The input rarely shows where the
+ * controller runs, so each finding has a doubt that says so, and is no error.
  */
 import type { Ingress } from '../../../../api/types.generated.ts'
 import { currentView } from '../../../../cluster/traffic/graph/entries.ts'
@@ -18,7 +18,10 @@ import { lintProblemAt, lookupsOf } from './view.ts'
 
 const GATEWAY_GROUP = 'gateway.networking.k8s.io'
 
-/** Undefined for any other object, and for the route of a service mesh, whose parent is a Service. */
+/**
+ * The class of the controller that serves an Ingress or a route of the Gateway API. Undefined for any other object, and for the route of a
+ * service mesh, whose parent is a Service.
+ */
 function controllerOf({ lintInput, manifest, object }: LintContext): ControllerClass | undefined {
   if (kindOf(manifest) === 'Ingress' && groupOf(manifest) === 'networking.k8s.io')
     return 'spec' in object ? classOfIngress(currentView(lintInput.world), object as Ingress) : undefined
@@ -44,6 +47,7 @@ export function blockedControllers(context: LintContext): LintResult {
     if (isolating.length === 0 || rules.length === 0) return []
     const cluster = knownClusterOf(currentView(lintInput.world))
     const decision = controllerAccess(rules, workload.namespace, controller, cluster)
+    // `usual` means that the policies admit the controller if it is installed where it usually is.
     if (decision.admits === 'all' || decision.admits === 'usual') return []
     const policy = (isolating.find(({ object }) => object.spec?.ingress?.length) ?? isolating[0]!).manifest
     const condition = decision.admits === 'unusual' ? decision.peer : `runs in the namespace "${workload.namespace}"`
