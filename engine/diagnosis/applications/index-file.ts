@@ -8,7 +8,10 @@ import { mountedVolumes, volumeAt } from './settings.ts'
 
 const FORBIDDEN_INDEX = /directory index of "(.*?)" is forbidden/
 
-/** nginx answers 403 for several reasons, and only its log tells them apart. */
+/**
+ * The cause, if the log says that the requested directory has no index file. nginx answers 403 for several reasons, and only its log tells
+ * them apart.
+ */
 function linkFor(program: Program, requested: string): Link | undefined {
   const logged = recentLog(program).map((line) => FORBIDDEN_INDEX.exec(line))
   const [words, directory] = logged.find((match) => match?.[1]?.endsWith(requested)) ?? []

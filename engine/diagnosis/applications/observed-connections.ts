@@ -6,7 +6,10 @@
  * connection leads to the Service's ports and endpoints, and after a timeout to the NetworkPolicies.
  *
  * The address comes from one of three places: the log (`loggedConnectionChains`), the command of a container that waits in a loop
- * (`awaitedConnectionChains`), or any setting (`configuredConnectionChains`).
+ * (`awaitedConnectionChains`), or any setting (`configuredConnectionChains`). Each returns chains of causes, and none if it finds no cause.
+ *
+ * Throughout, `subject` is the container that connects. Looking up an object that was not read from the cluster throws, except in a world
+ * from `lenientWorld` (named `seen`), in which that object seems not to exist.
  */
 
 import type { Service } from '../../api/types.generated.ts'
@@ -34,7 +37,7 @@ import { fileSettings, type Setting, writtenVariables } from './settings.ts'
 
 type ConnectionComplaint = Extract<Complaint, { type: 'connection' }>
 
-/** The words of Java, pgx, Python and PHP. */
+/** Matches the messages with which Java, pgx, Python and PHP report a host name that does not resolve, and captures that name. */
 const UNKNOWN_HOST =
   /(?:UnknownHostException: |\blookup (?=[\w.-]{1,253}(?: on \S{1,50})?: no such host)|Error -[23] connecting to |getaddrinfo for )([\w.-]{1,253})/
 
@@ -43,6 +46,7 @@ export function parseUnknownHost(line: string): ConnectionComplaint | undefined 
   return words && host ? { type: 'connection', host, words } : undefined
 }
 
+/** The words by which a line of a log shows that a DNS lookup has failed, and not the connection itself. */
 const LOOKUP_FAILURE =
   /no such host|resolve|ENOTFOUND|EAI_AGAIN|host not found|not known|bad address|can't find|translate host|Unknown ?(?:MySQL )?(?:server )?host|name resolution/i
 
@@ -53,7 +57,7 @@ function isClusterName({ world }: ContainerInPod, host: string): boolean {
   return rest.length === 0 && getObject(lenientStore(storeOf(world)), 'namespaces', namespace) !== undefined
 }
 
-/** The setting that has the host, or else the container. */
+/** The field to blame for a host name: the variable, the file or the command line that has it, or else the container itself. */
 function placeOfHost(subject: ContainerInPod, host: string): Setting['place'] {
   const seen = { ...subject, world: lenientWorld(subject.world) }
   const hasHost = (text: string): boolean => text.split(/[^\w.-]+/).includes(host)
@@ -95,7 +99,7 @@ function backendChains(inquiry: Inquiry, { world, pod }: ContainerInPod, service
 
 /**
  * The NetworkPolicies that deny the connection. A network plugin need not enforce policies, so this is asked only after a failure that they
- * could explain, or for a possible cause.
+ * could explain, or about an address in the settings that is only a suspect. Without `dialed`, the first port of the Service is tested.
  */
 function policyChains(
   { world, pod: source }: ContainerInPod,
@@ -113,7 +117,7 @@ function policyChains(
 
 const DNS_PORT = 53
 
-/** The name of a Service that exists was not found. */
+/** Why the name of a Service was not found, although the Service exists. */
 function lookupChains(inquiry: Inquiry, subject: ContainerInPod, service: Service): readonly Chain[] {
   const policy = dnsPolicyLink(subject.world, subject.pod)
   if (policy) return [[policy]]
@@ -125,7 +129,7 @@ function lookupChains(inquiry: Inquiry, subject: ContainerInPod, service: Servic
     : ofBackends
 }
 
-/** A connection to the Service has failed. */
+/** Why a connection to a Service has failed: the Service lacks that port, has no ready Pod, or forwards to a port that is not declared. */
 function serviceChains(
   inquiry: Inquiry,
   subject: ContainerInPod,
@@ -181,17 +185,20 @@ const chainsOfSettings = (inquiry: Inquiry, subject: ContainerInPod, settings: r
     destinationChains(inquiry, subject, destination),
   )
 
-/** For a container that waits in a loop. Its command names what it waits for, even if it logs nothing. */
+/** Why a container that waits in a loop does not reach an address in its command. This works even if it logs nothing. */
 export const awaitedConnectionChains = (inquiry: Inquiry, subject: ContainerInPod): readonly Chain[] =>
   chainsOfSettings(inquiry, subject, [commandLineSetting(subject)])
 
-/** The addresses in the variables, the command line and the files that would fail. The program need not use them. */
+/**
+ * Why connections to the addresses in the variables, the command line and the files would fail. The program may not use those addresses.
+ */
 export function configuredConnectionChains(inquiry: Inquiry, subject: ContainerInPod): readonly Chain[] {
   const seen = { ...subject, world: lenientWorld(subject.world) }
   const groups = [writtenVariables(seen), [commandLineSetting(subject)], ...fileSettings(seen).map((file) => [file])]
   return groups.flatMap((settings) => chainsOfSettings(inquiry, subject, settings))
 }
 
+/** Why the connection that `line` of the log complains about has failed. Each chain begins with that failure. */
 export function loggedConnectionChains(
   inquiry: Inquiry,
   subject: ContainerInPod,

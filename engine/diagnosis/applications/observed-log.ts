@@ -5,7 +5,8 @@
  * cause only if the cluster's objects confirm it. For example, `DB_HOST is not set` counts only if the container's `env` and `envFrom` really
  * give that variable no value.
  *
- * A variable `seen` is the container in a world from `lenientWorld`, in which what was not read seems not to exist.
+ * Throughout, `subject` is the container. `seen` is the same container in a world from `lenientWorld`, in which an object that was not read
+ * from the cluster seems not to exist.
  */
 
 import { ifRead } from '../../etcd/coverage.ts'
@@ -29,7 +30,9 @@ type FileComplaint = Extract<Complaint, { type: 'file' }>
 /** A real program also logs failures that it survives, so only its last ones count. */
 const LAST_FAILURES = 3
 
-/** The lines have been trimmed, and MySQL indents its list of variables. */
+/**
+ * Parses one line. MySQL lists the variables that it needs as indented items, so such a line gets back a space that trimming has removed.
+ */
 const complaintIn = (line: string): Complaint | undefined =>
   parseUnknownHost(line) ?? parseComplaint(line.startsWith('- ') ? ` ${line}` : line)
 
@@ -39,15 +42,20 @@ function variableLink(subject: PodContainer, complaint: Extract<Complaint, { typ
   const { env = [] } = subject.container
   const own = env.findLast(({ name }) => name === complaint.name)
   if (own ? own.value || own.valueFrom : inheritedVariable(subject, complaint.name)) return undefined
-  // A looser match would take `DB_PORT` for a misspelt `DB_HOST`.
+  // A similar name may differ only in case and punctuation. A looser match would take `DB_PORT` for a misspelt `DB_HOST`.
   const similar = env.find(({ name }) => name !== complaint.name && simplified(name) === simplified(complaint.name))
   return missingVariableLink(subject, complaint, similar?.name)
 }
 
-/** Only root tries this, so it shows the user even if the image chooses it. */
+/**
+ * Only root tries to change the owner of a file, so such a line shows that the program runs as root, even if the manifest does not say so.
+ */
 const CHANGE_OF_OWNER = /\bchown\b|changing ownership/i
 
-/** The user of the image is known only if the runtime reports it, and the owners of files are not known. */
+/**
+ * Explains "permission denied": root has dropped a capability, or another user lacks access. Undefined if the user is unknown, as that of
+ * the image is unless the runtime reports it. The owners of the files are not known, so the cause names only the user.
+ */
 function permissionLink(subject: PodContainer, path: string, line: string): Link | undefined {
   const { container, pod, status } = subject
   const uid = status.user?.linux?.uid ?? container.securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser
@@ -63,6 +71,7 @@ function fileLink(subject: PodContainer, { path, problem, words }: FileComplaint
   const seen = { ...subject, world: lenientWorld(subject.world) }
   const mounted = volumeAt(mountedVolumes(seen), path)
   if (mounted?.source && 'binaryData' in mounted.source.object) return undefined
+  // If a script could not be executed, or the file is from a ConfigMap or a Secret, the user of the container is not blamed.
   const isAboutCommand = /^exec\b/.test(line) || line.startsWith(path) || mounted?.source !== undefined
   const link =
     problem === 'denied'
@@ -82,7 +91,7 @@ function chainsOfLine(inquiry: Inquiry, subject: PodContainer, line: string, has
   return link ? [[link]] : []
 }
 
-/** What the last words of a program say about its settings. */
+/** The variable or the configuration file that the last lines of a log reject, if the objects show which one it is. */
 function rejectedSettingLink(subject: PodContainer, lines: readonly string[]): Link | undefined {
   const seen = { ...subject, world: lenientWorld(subject.world) }
   const startedAt = instantOf(lastTerminationOf(subject.status)?.startedAt ?? '') ?? subject.world.now
@@ -92,15 +101,19 @@ function rejectedSettingLink(subject: PodContainer, lines: readonly string[]): L
   return lines.map(ofLine).find(Boolean) ?? configCause(seen, aboutContents, startedAt)
 }
 
+/** The last few lines of the log that tell of a failure, the newest first. */
 function lastFailuresOf(subject: PodContainer): readonly string[] {
   const failures = observedOutputOf(subject).filter(
     (line) => !isStackFrame(line) && (isFailureLine(line) || complaintIn(line)),
   )
-  // A warning does not explain an exit after an error.
+  // A warning is kept only if it is the newest of these lines, because an earlier one does not explain the exit.
   return failures.slice(0, LAST_FAILURES).filter((line, index) => index === 0 || !isMinorLine(line))
 }
 
-/** @param hasFailed The program has ended by itself, with an error. */
+/**
+ * The causes for the newest line of the log that the objects confirm, or else for a setting that the program has rejected.
+ * @param hasFailed The program has ended by itself, with an error. Only then are its files and variables blamed.
+ */
 export function observedLogChains(inquiry: Inquiry, subject: PodContainer, hasFailed: boolean): readonly Chain[] {
   const candidates = lastFailuresOf(subject)
   for (const line of candidates) {
@@ -111,7 +124,10 @@ export function observedLogChains(inquiry: Inquiry, subject: PodContainer, hasFa
   return rejected ? [[rejected]] : []
 }
 
-/** A file that the program misses lies in a volume that starts empty. Whether the image has that file is not known. */
+/**
+ * Points out each file that the log misses, and whose path lies in an emptyDir volume, which hides the files of the image. This is only a
+ * suspicion, because it is not known whether the image has that file.
+ */
 export function hiddenFileLinks(subject: PodContainer): readonly Link[] {
   const seen = { ...subject, world: lenientWorld(subject.world) }
   return lastFailuresOf(subject).flatMap((line) => {

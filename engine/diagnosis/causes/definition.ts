@@ -19,6 +19,10 @@
  * }
  * ```
  *
+ * A **remedy** proposes changes that may cure the cause. Each proposal gets a **trial**, which applies it to a copy of the cluster and
+ * diagnoses that copy again. The function gets a `Problem`, whose `object` and `field` say where the cause lies. `setToEach` makes one
+ * proposal for each value that is not undefined, which sets that field. `restoreField` proposes its value in an earlier revision.
+ *
  * The union is written out, and not inferred from the table, because a remedy reads other causes. TypeScript could not infer such a cycle.
  */
 
@@ -39,14 +43,15 @@ export interface Reporting<Described extends Cause = Cause> {
   readonly rules: readonly string[]
   /** The diagnosis says more than those rules do, so its sentence is added to their finding. */
   readonly addsDetail?: true
-  /** Those of `rules` that see only a symptom, and would advise changing a field that is right. */
+  /** The findings of these rules get the fix of this cause. They see only a symptom, and would advise changing a field that is right. */
   readonly replacesFixOf?: readonly string[]
   /**
-   * If none of `rules` reports the fault, the cause becomes a finding of the rule `not-working`, provided that the checker knows enough:
-   * - `manifests`: the manifests are enough.
-   * - `values`: no value is a placeholder, or is edited by a pipeline.
-   * - `nodes`: the user has described the nodes.
-   * - `all-objects`: the real cluster has no further objects, such as another NetworkPolicy.
+   * What the checker must know to be sure of the cause. If it does, and none of `rules` reports the fault, the cause becomes a finding of
+   * the rule `not-working`.
+   * - `manifests`: only the manifests, which the checker always has.
+   * - `values`: the real values of the settings. None may be a placeholder, or be edited by a pipeline.
+   * - `nodes`: the real nodes, which the user must have described.
+   * - `all-objects`: that the real cluster has no further objects, such as another NetworkPolicy.
    *
    * Without this field, the cause never becomes a finding of its own.
    */
@@ -73,13 +78,14 @@ export interface CauseDefinition<Described extends Cause = Cause>
   /** A lesson that fits this case better, if there is one. */
   readonly lessonFor?: (cause: Described) => string | undefined
   /**
-   * The changes that may cure it as a root cause, with the most likely and the least invasive first. A proposal may be a guess, because
-   * it is tried. It need not consider immutable fields, or Pods that keep an old template: the trial adds the steps for those.
+   * The changes that may cure it as a root cause, with the most likely and the least invasive first. A proposal may be a guess, because it
+   * is tried on a copy of the cluster. It need not consider immutable fields, or Pods that keep an old template: the trial adds the steps
+   * for those.
    */
   readonly remedies?: (problem: Problem<Described>) => readonly Proposal[]
   /**
-   * The `fix` sentence names no value, as in "Raise the timeout", and the proposals go as far as is reasonable. If all of them fail, that
-   * sentence is therefore not shown either.
+   * The proposals cover all that the `fix` sentence suggests, so if all of them fail, that sentence is not shown either. This is for a
+   * sentence that names no value, such as "Raise the timeout", and whose proposals go as far as is reasonable.
    */
   readonly remediesExhaustFix?: true
   /** It is no fault, and passes by itself: something is only starting or ending. */
@@ -89,7 +95,10 @@ export interface CauseDefinition<Described extends Cause = Cause>
    * that program, the diagnosis names that gap instead. Otherwise it also looks for a mistake in the program's settings.
    */
   readonly isConcludedFromBehaviour?: true
-  /** Its rank among the problems of a cluster. It is needed only if the state of the Pod does not tell the stage. */
+  /**
+   * Where it is listed among the problems of a cluster, which are sorted by the stages in the life of a Pod (`survey/stages.ts`). It is
+   * needed only if the state of the Pod does not tell the stage.
+   */
   readonly stage?: Stage
   readonly remark?: Remark<Described>
   /**

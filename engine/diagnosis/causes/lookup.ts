@@ -10,7 +10,7 @@ import { type Chain, rootOf } from '../model/chain.ts'
 import { CAUSES } from './catalogue.ts'
 import type { CauseDefinition, Reporting } from './definition.ts'
 
-/** The functions of the result accept only causes of the same type. */
+/** The entry of a cause in the catalogue. Its type allows any cause, but its functions must get only a cause of the same type. */
 export const definitionOf = ({ type }: Cause): CauseDefinition => CAUSES[type] as CauseDefinition
 
 /** Whether a root cause is no fault, and passes by itself: something is only starting or ending. */
@@ -21,7 +21,7 @@ export const isFault = (chain: Chain): boolean => !isTransient(rootOf(chain).cau
 
 export const isConcludedFromBehaviour = (cause: Cause): boolean => definitionOf(cause).isConcludedFromBehaviour === true
 
-/** Undefined if this root cause of a survey gives no finding. */
+/** How `kubefold check` reports this root cause when it diagnoses its whole simulated cluster. Undefined if it does not. */
 export function reportingOf(cause: Cause): Reporting | undefined {
   const { reporting } = definitionOf(cause)
   return (reporting?.appliesTo?.(cause) ?? true) ? reporting : undefined

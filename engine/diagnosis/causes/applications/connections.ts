@@ -33,15 +33,19 @@ export type ApplicationConnectionCause =
       | { readonly type: 'app-object-deleted'; readonly path?: string; readonly ttl?: number }
     ))
 
+/**
+ * Proposes other hosts for the setting that has the unknown one. After its value in an earlier revision come the Service that the detector
+ * thinks was meant, and then the Services whose names are part of the host.
+ */
 function correctHost(problem: Problem<CauseOf<'app-unknown-host'>>): readonly Proposal[] {
   const { host, meant, services } = problem.cause
   const [name = ''] = host.split('.')
   const used = configuredNamesIn(problem.world, problem.object?.namespace ?? '')
-  // `api` for `api-svc`, and for `backend-api` unless `api` has clients of its own.
+  // The Service `api` is proposed for the host `api-svc`. For `backend-api`, it is proposed only if no setting names `api` already.
   const related = services
     .filter((other) => name.split('-').includes(other) || name.startsWith(`${other}-`))
     .filter((other) => withoutRole(name) === other || !used.has(other))
-  // Some clients, such as the nslookup of BusyBox, need the full name.
+  // Keeps the domain of the host, as in `api.shop.svc.cluster.local`. Some clients, such as the nslookup of BusyBox, need the full name.
   const withSuffix = (other: string): string => [other, ...host.split('.').slice(other.split('.').length)].join('.')
   const names = [...(meant ? [meant] : []), ...related.flatMap((other) => [withSuffix(other), other])]
   return rewriteSetting(
@@ -159,7 +163,7 @@ export const APPLICATION_CONNECTION_CAUSES: CauseDefinitions<ApplicationConnecti
     }),
     remedies: (problem) => {
       const { world, chain } = problem
-      // The Pod's own setting wins, and gives no token to the other Pods of the ServiceAccount.
+      // The Pod template is changed, because its setting overrides that of the ServiceAccount, whose other Pods then still get no token.
       const pod = chain.findLast(({ object }) => object?.kind === 'Pod')?.object
       const target = pod ? editedWorkload(world, pod) : problem.object
       const template = target && podTemplatePathOf(target.kind)

@@ -36,6 +36,7 @@ export type DatabaseCause =
 
 const isInside = (path: string, directory: string): boolean => path.startsWith(directory.replace(/\/?$/, '/'))
 
+/** Proposes to remove the final newline from a key of the Secret, and to restart the Pods that read it. */
 function trimSecretKey(problem: Problem, key: string | undefined): readonly Proposal[] {
   const { object } = problem
   if (object?.kind !== 'Secret' || key === undefined) return []
@@ -150,6 +151,7 @@ export const DATABASE_CAUSES: CauseDefinitions<DatabaseCause> = {
     }),
     remedies: (problem) => {
       const { field = [], cause } = problem
+      // Data at the root of the volume is reached by removing the setting. Otherwise the `subPath` is its directory without the first `/`.
       if (cause.withData === '/') return [...restoreField(problem), ...removeField(problem)]
       return field.at(-1) === 'subPath' ? setToEach(problem, [cause.withData.slice(1)]) : restoreField(problem)
     },

@@ -62,9 +62,15 @@ export type FileCause =
       readonly hasCarriageReturn: boolean
     })
 
-/** A program stops at the first path that it cannot write, and most write to these as well. */
+/**
+ * Most programs write to these directories too. A log does not show that, because a program stops at the first path that it cannot write.
+ */
 const USUAL_WRITABLE_DIRECTORIES = ['/var/run', '/tmp']
 
+/**
+ * Proposes to mount an emptyDir at the directory of `file`. The first proposal mounts only that one, the next ones add one of
+ * `USUAL_WRITABLE_DIRECTORIES` each, and the last adds them all.
+ */
 function mountWritableDirectory(problem: Problem, file: string): readonly Proposal[] {
   const { field = [] } = problem
   const directory = parentOf(file)
@@ -88,6 +94,7 @@ function mountWritableDirectory(problem: Problem, file: string): readonly Propos
     const volumes = added.map(({ name }) => ({ name, emptyDir: {} }))
     return setFields(
       problem,
+      // `field` ends in `containers[i].volumeMounts`, so the Pod spec is three steps up.
       ...appendingAll([...field.slice(0, -3), 'volumes'], volumes),
       ...appendingAll(field, added),
     )
@@ -131,6 +138,7 @@ export const FILE_CAUSES: CauseDefinitions<FileCause> = {
       const { subPath, keys } = problem.cause
       const file = baseName(String(fieldValue(problem, problem.field?.with(-1, 'mountPath'))))
       const only = keys.length === 1 ? keys[0] : undefined
+      // The likeliest key has the name of the file at `mountPath`. Next come a key that resembles the `subPath`, and the only key.
       return setToEach(problem, [keys.find((key) => key === file), similarName(subPath, keys), only])
     },
   },

@@ -7,6 +7,7 @@ export interface InContainer {
   readonly container: string
 }
 
+/** Names the object in which the cause lies, such as ``Deployment `web` ``. It does not name the field. */
 export const place = ({ object }: Pick<Link, 'object'>): string => (object ? named(object) : 'Pod')
 
 const MAX_LISTED = 8

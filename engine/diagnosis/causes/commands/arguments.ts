@@ -34,10 +34,12 @@ export type ArgumentCause =
       readonly isInKustomization?: true
     }
   | { readonly type: 'command-not-a-resource'; readonly typed: string; readonly instead: string }
-  /** `plain` is empty for a character that has no width. */
+  /** `plain` is the ASCII character that `character` looks like. It is empty for a character that has no width. */
   | { readonly type: 'command-look-alike'; readonly word: string; readonly character: string; readonly plain: string }
 
-/** The start of the sentence in each language, and the command that lists the choices. */
+/**
+ * For each kind of word, the start of the sentence that says it is unknown, in both languages, and the command that lists the valid words.
+ */
 const CHOICES: Readonly<Record<ChoiceKind, (owner: string) => { en: string; zh: string; list: string }>> = {
   program: () => ({ en: 'This shell has no command', zh: '这个 Shell 中没有命令', list: 'help' }),
   subcommand: (owner) => ({

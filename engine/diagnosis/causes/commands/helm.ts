@@ -4,6 +4,7 @@ import type { CauseOf } from '../../model/cause.ts'
 import { code, fullCode } from '../../text/cause-text.ts'
 import type { CauseDefinitions } from '../definition.ts'
 
+/** The hooks that Helm has not run yet, because it still waits for the objects of the release to become ready. */
 export interface DelayedHooks {
   /** `post-install` */
   readonly event: string
@@ -27,6 +28,7 @@ export type HelmCause =
 
 export const HELM_LESSON = 'configuration/helm'
 
+/** The command that ends the pending state: a rollback, or if no revision was ever deployed, the deletion of Helm's record of this one. */
 const unblockingCommand = ({ release, namespace, deployed, revision }: CauseOf<'helm-release-pending'>): string =>
   fullCode(
     deployed

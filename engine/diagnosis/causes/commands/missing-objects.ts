@@ -5,7 +5,7 @@ import type { CauseOf } from '../../model/cause.ts'
 import { code, fullCode, named, type Wording } from '../../text/cause-text.ts'
 import type { CauseDefinitions } from '../definition.ts'
 
-/** What stands in the place of an object that was not found. */
+/** What the user may have meant by an object that was not found, or what has become of it. */
 export type NearObject =
   | { readonly type: 'other-namespace'; readonly namespace: string }
   | { readonly type: 'other-kind'; readonly kind: string; readonly pod?: string }
@@ -41,6 +41,7 @@ export type MissingObjectCause =
       readonly isNearMiss: boolean
     }
 
+/** The lessons that explain some of those cases better than the usual lesson of this cause does. */
 const LESSONS_OF_ABSENCE: Partial<Readonly<Record<NearObject['type'], string>>> = {
   'other-namespace': 'api/names-and-labels',
   'in-file': 'api/apply',

@@ -15,7 +15,7 @@ export type MisuseCause = {
 
 export const KUSTOMIZE_LESSON = 'configuration/kustomize'
 
-/** The name of a misuse says which tool it is about. */
+/** Finds the lesson for a misuse by its name, which says which tool it is about, as `helm-hook-order` does. The first match is used. */
 const LESSONS_OF_MISUSES: readonly (readonly [name: RegExp, lesson: string])[] = [
   [/^helm-/, HELM_LESSON],
   [/kustomiz/, KUSTOMIZE_LESSON],

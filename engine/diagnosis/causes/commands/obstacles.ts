@@ -17,6 +17,7 @@ export type ObstacleCause =
       readonly program: string
       readonly image?: string
       readonly pod?: string
+      /** A program of the image that can be used instead. */
       readonly substitute?: string
     }
   | {

@@ -1,4 +1,7 @@
-/** The causes that only an observed world has, because less is known of a real cluster than of a simulated one. */
+/**
+ * The causes that are found only in a real cluster or a dump, of which less is known than of a simulated cluster. A `lookup` is an object
+ * or a list that the diagnosis needed, and that was not read from the cluster.
+ */
 
 import type { Lookup } from '../../../etcd/coverage.ts'
 import { code, fullCode, type Language, named } from '../../text/cause-text.ts'
@@ -6,7 +9,7 @@ import { listEn, listZh, placeOf } from '../../text/places.ts'
 import type { CauseDefinitions } from '../definition.ts'
 
 export type RealClusterCause =
-  /** It is not known whether anything is wrong. */
+  /** Without `lookup`, it is not known whether anything is wrong. */
   | { readonly type: 'unread'; readonly lookup: Lookup }
   /** Something is wrong, and the diagnosis knows no more than the cluster says. `lookup` might have told more. */
   | {
@@ -18,7 +21,7 @@ export type RealClusterCause =
   | { readonly type: 'node-stopped-reporting' }
   | { readonly type: 'component-silent'; readonly component: 'kube-scheduler' | 'kube-controller-manager' }
   | { readonly type: 'awaiting-new-node' }
-  /** Unless `pod` is terminating, a rollout is going to remove it. */
+  /** A new Pod waits for something that the old `pod` still holds. That Pod is terminating, or a rollout is going to remove it. */
   | {
       readonly type: 'awaiting-leaving-pod'
       readonly pod: string
@@ -32,7 +35,7 @@ export type RealClusterCause =
   /** A program may listen on a port that it does not declare, so this is only a suspicion. */
   | { readonly type: 'service-port-not-declared'; readonly port: number; readonly declared: readonly number[] }
 
-/** A message often has its cause at the end, so it gets more room than other text from the cluster. */
+/** A longer message loses its middle. It often has its cause at the end, so it gets more room than other text from the cluster. */
 const MAX_MESSAGE_LENGTH = 700
 
 function quoted(reason: string, message: string): string {

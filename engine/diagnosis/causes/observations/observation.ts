@@ -1,4 +1,7 @@
-/** A short way to define an observation. Each is about one object, and has a statement and a fix in both languages. */
+/**
+ * A short way to define an observation, which is something that `why` points out although nothing fails, such as a suspended Job. Each is
+ * about one object, and has a statement and a fix in both languages.
+ */
 
 import type { Cause } from '../../model/cause.ts'
 import type { Link } from '../../model/chain.ts'
@@ -10,8 +13,9 @@ import type { CauseDefinition } from '../definition.ts'
 export type Sentences = readonly [statement: string, fix: string]
 
 interface Names {
-  /** ``Deployment `web` `` */
+  /** The object, as in ``Deployment `web` ``. */
   readonly it: string
+  /** The path of the field in question, marked as code. */
   readonly field: string
   /** A kubectl command for the object. */
   readonly kubectl: (verb: string, flags?: string) => string

@@ -8,7 +8,7 @@ export type ServiceObservationCause =
   | Of<'observed-pod-without-port', { workload: { kind: string; name: string }; port: number }>
   | Of<'observed-no-external-address', { nodePort: number | undefined }>
   | Of<'observed-headless'>
-  /** `headless` is the Service that selects the Pods. `exists` is about the one that `serviceName` names. */
+  /** `headless` is the Service that selects the Pods. `exists` tells whether the Service that `serviceName` names exists. */
   | Of<'observed-wrong-service-name', { serviceName: string; exists: boolean; headless: string }>
 
 export const SERVICE_OBSERVATION_CAUSES: CauseDefinitions<ServiceObservationCause> = {

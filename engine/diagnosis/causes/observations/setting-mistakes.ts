@@ -1,10 +1,10 @@
-/** The texts of the mistakes that the checker's lints find too. */
+/** The sentences of the cause `observed-mistake`, with one statement and one fix for each kind of mistake. */
 
 import type { AnnotationMistake } from '../../../links/ingress/annotations.ts'
 import type { CommandMistake } from '../../../links/values/command-mistakes.ts'
 import type { MisuseText } from '../../text/cause-text.ts'
 
-/** What a lint of the checker finds too, with the same detector. */
+/** The mistakes in settings that `why` points out. The checker's lints find them too, with the same detectors. */
 export type SettingMistake =
   | AnnotationMistake['type']
   | CommandMistake
@@ -16,7 +16,10 @@ export type SettingMistake =
   | 'script-not-executable'
   | 'undecoded-base64'
 
-/** The names are already marked as code. */
+/**
+ * `it` is the object, `field` its field, `written` the text at fault, and `other` what that is compared with, such as the annotation that
+ * was probably meant. All are already marked as code.
+ */
 type MistakeText = (names: Readonly<Record<'it' | 'field' | 'written' | 'other', string>>) => ReturnType<MisuseText>
 
 export const SETTING_MISTAKES: Readonly<Record<SettingMistake, MistakeText>> = {

@@ -16,6 +16,7 @@ interface InContainer {
   source: { readonly kind: string; readonly name: string }
 }
 
+/** A reference to an object that does not exist, or to a key, a port or a container that the object lacks. */
 interface BrokenLink {
   target: { readonly kind: string; readonly name: string }
   /** What the target lacks. Undefined if the target does not exist. */
@@ -45,7 +46,7 @@ export type SettingObservationCause =
   | Of<'observed-log-line', { container: string; line: string }>
   | Of<'observed-template-unchanged'>
   | Of<'observed-not-applied', { path: string; difference: string }>
-  /** `isExtra`: only the live object has it. */
+  /** The live object differs from the file `path` at `difference`. With `isExtra`, that is an item which only the live object has. */
   | Of<'observed-live-differs', { path: string; difference: string; isExtra: boolean }>
 
 const PARTS_ZH = { key: '键', port: '端口', container: '容器' } as const
@@ -129,6 +130,7 @@ export const SETTING_OBSERVATION_CAUSES: CauseDefinitions<SettingObservationCaus
       ],
     })),
     remedies: (problem) => {
+      // This proposes the list `env` with the later variable moved in front of the one that uses it. `field` is an item of that list.
       const path = problem.field?.slice(0, -1) ?? []
       const env = (fieldValue(problem, path) ?? []) as readonly { readonly name: string }[]
       const usedAt = env.findLastIndex(({ name }) => name === problem.cause.variable)

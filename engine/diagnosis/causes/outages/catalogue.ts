@@ -1,4 +1,6 @@
-/** All causes of outages, and the questions that the checker asks about one. `definition.ts` explains what a definition holds. */
+/**
+ * Collects the causes of outages, and looks up their definitions, public names and lints. `definition.ts` explains what a definition holds.
+ */
 
 import { hasOwn } from '../../../std/own.ts'
 import { BUDGET_CAUSES, type BudgetCause } from './budgets.ts'
@@ -27,7 +29,7 @@ const DEFINITIONS = {
   ...STRATEGY_CAUSES,
 }
 
-/** What a scenario may have seen beside the cause itself. */
+/** What a scenario, such as a simulated drain, may have seen beside the cause itself. */
 interface Circumstances {
   /** A drain waits, because this PodDisruptionBudget allows no further eviction until the root cause is removed. */
   readonly waitingBudget?: { readonly name: string | undefined }
@@ -67,7 +69,7 @@ export type RolloutCause = StrategyCause | SingleReplica
 /** Why the new Pods of a workload do not become ready. */
 export type StallCause = ReplacementCause | KilledByProbe
 
-/** Each group has checked its definitions against their own causes. The caller must pass them only a cause of this type. */
+/** The definition of a cause. Its type allows any cause, but its functions must get only a cause of this type. */
 export const definitionOf = (type: CauseType): OutageDefinition<AnyOutageCause> =>
   DEFINITIONS[type] as OutageDefinition<AnyOutageCause>
 
@@ -97,7 +99,7 @@ export const lintsOfOutageRisk = (riskType: string): readonly string[] =>
     .filter(({ name }) => name === riskType)
     .flatMap(({ lints = [] }) => lints)
 
-/** The lints that predict what a scenario demonstrates with this cause. */
+/** The lints that warn of this cause from the manifests alone. A scenario's finding replaces theirs, unless a lint has `isKept`. */
 export const predictingLintsOf = (
   cause: DisruptionCause,
 ): readonly { readonly name: string; readonly isKept?: true }[] =>

@@ -45,7 +45,7 @@ export interface Naming {
   readonly of: string
   /** Marks a name, such as that of a container, with the quotes or backticks of the report. */
   readonly quote: (name: string) => string
-  /** Names another object, given its title, such as `Service default/db`. */
+  /** Names another object, given its title, which is its kind, namespace and name, as in `Service default/db`. */
   readonly titled: (title: string) => string
 }
 
@@ -124,11 +124,11 @@ export interface OutageDefinition<Cause> {
   /** The failure may begin at a Service, so `kubefold risks` reports the cause even if it blames no workload. */
   readonly mayBeAtService?: true
 
-  /** The remedies that are worth a trial, the likeliest first. */
+  /** The changes that may cure it, the likeliest first. Each gets a trial, which repeats the failed run with that change. */
   readonly remedies?: (cause: WithOptionalDetails<Cause>) => readonly WantedRemedy[]
   /** Like `remedies`, for changes whose size follows from what the run has measured. */
   readonly adjustments?: (cause: WithOptionalDetails<Cause>, demand: Demand) => readonly Adjustment[]
-  /** The cause lies in a policy field, and another value of that field cures it. */
+  /** The cause lies in a field such as `imagePullPolicy`, and this other value of the field cures it. */
   readonly policyCure?: PolicyCure
   /** The text of `fix` goes beyond the remedies and adjustments, so it is still shown when those have failed their trials. */
   readonly hasFurtherAdvice?: true

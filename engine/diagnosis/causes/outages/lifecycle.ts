@@ -12,7 +12,13 @@ export interface EarlyShutdown {
   readonly container: string
   /** The Ingress whose controller sends the requests. Without one, kube-proxy does. */
   readonly ingress: string | undefined
-  /** `no-time`: terminationGracePeriodSeconds is 0. `runs-in-image`: a hook that does more than sleep, so its duration is unknown. */
+  /**
+   * The container's preStop hook.
+   * - `no-time`: the grace period is 0, or ends before the sleep of the hook does.
+   * - `none`: it has no hook.
+   * - `sleep`: the hook only sleeps, and not for long enough.
+   * - `runs-in-image`: the hook does more than sleep, so its duration is unknown.
+   */
   readonly preStop: 'no-time' | 'none' | 'sleep' | 'runs-in-image'
   /** With `no-time`: a grace period that is not zero, but ends before the sleep of the hook does. */
   readonly cutShortAfter?: Millis
@@ -91,7 +97,7 @@ export const LIFECYCLE_CAUSES: ScenarioDefinitions<LifecycleCause> = {
     inScenario: ({ preStop }) => SHUTDOWN_REPORTS[preStop],
     remedies({ container, endpointDelay }) {
       const sleep: WantedRemedy = { remedy: 'pre-stop-sleep', container }
-      // The adjustment for a known delay brings its own grace period.
+      // If the delay is known, `adjustments` proposes a sleep of that length, which comes with a grace period of its own.
       if (endpointDelay) return [sleep]
       return [sleep, { remedy: 'grace-period', seconds: DEFAULT_GRACE_SECONDS, coversHook: true }]
     },

@@ -29,7 +29,7 @@ export interface KilledByProbe {
 interface UndetectedHang {
   readonly type: 'undetected-hang'
   readonly container: string
-  /** If it does, the readiness probe should have noticed the hang, and otherwise the liveness probe. */
+  /** If the container receives requests, its readiness probe should have noticed the hang, and otherwise its liveness probe. */
   readonly receivesRequests: boolean
   /** The probe would fail in the end. */
   readonly isProbeSlow?: true
@@ -133,6 +133,7 @@ export const PROBE_CAUSES: ScenarioDefinitions<ProbeCause> & TrafficDefinitions<
     inScenario: ({ hasReadinessProbe }) => ({
       summary: hasReadinessProbe ? 'readinessProbe passes too early' : 'no readinessProbe',
     }),
+    // The first remedy copies the handler of the liveness probe. The second only opens a TCP connection to the port.
     remedies: ({ container, port }) => [
       { remedy: 'readiness-probe', container, handler: 'of-liveness-probe' },
       { remedy: 'readiness-probe', container, port },

@@ -91,6 +91,7 @@ const CHINESE_NO_SURGE_FIX = '设置`maxUnavailable: 1`，让旧Pod先让出位�
 const oldPodsStay = (surge: MaxUnavailable | undefined): string =>
   surge ? `, and no old Pod is removed first because \`maxUnavailable\` ${maxUnavailableText(surge)}` : ''
 
+/** A warning for fixes that loosen a rule for spreading Pods, after which all replicas may share a node. */
 const GATE_NOTE = '(which `kubefold risks --base` may count as a new risk)'
 
 interface Clauses {

@@ -22,7 +22,7 @@ interface ScaledDown {
   readonly isAutoscaled: boolean
 }
 
-/** The percentages of a HorizontalPodAutoscaler's resource metric. */
+/** The highest utilization of a resource during a run, and the target of the HorizontalPodAutoscaler for it. Both are percentages. */
 export interface ObservedUtilization {
   readonly resource: string
   readonly highest: number

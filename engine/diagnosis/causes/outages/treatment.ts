@@ -1,6 +1,6 @@
 /**
- * The terms in which a definition asks for a cure. They are only data, such as `{ remedy: 'replicas', count: 2 }`. The
- * checker turns them into changes of manifests (`engine/check/fixes/remedies/`), and a trial decides whether they help.
+ * The data with which the definition of a cause says what may cure it, such as `{ remedy: 'replicas', count: 2 }`. The checker turns that
+ * into changes of manifests (`engine/check/fixes/remedies/`), and repeats the failed run with each change to see whether it helps.
  */
 
 import type { DomainType } from './domains.ts'
@@ -13,7 +13,7 @@ export type WithOptionalDetails<Cause> = Cause extends { readonly type: string }
   ? Pick<Cause, 'type'> & Partial<Cause>
   : never
 
-/** What tells the remedies of one name apart. */
+/** The details in which remedies of the same name differ, such as the number of replicas for the remedy `replicas`. */
 export interface RemedyParameters {
   /** The number of replicas. */
   readonly count?: number
@@ -21,7 +21,7 @@ export interface RemedyParameters {
   readonly seconds?: number
   /** It adds a budget or a hook, and does not change one that exists. */
   readonly isNew?: boolean
-  /** A preStop hook runs within the grace period. */
+  /** The container has a preStop hook, which has to run within the grace period. */
   readonly coversHook?: boolean
   /** The widest domain over which the replicas are spread, and whether the scheduler must do so. */
   readonly domain?: DomainType | undefined
@@ -68,7 +68,10 @@ export interface Demand {
   readonly waits: boolean
 }
 
-/** More Pods of a server whose workers wait for another server would only send that one more calls, so it gets none. */
+/**
+ * Proposes as many replicas as would have served the load. It proposes nothing if the workers wait for another server, because more Pods
+ * would only send that server more calls.
+ */
 export const morePods = ({ pods, waits }: Demand): readonly Adjustment[] => (waits ? [] : [{ type: 'replicas', pods }])
 
 /** The value to set in the field that the detector has named. */

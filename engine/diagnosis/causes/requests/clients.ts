@@ -1,4 +1,4 @@
-/** The failures that the running traffic and the customers of the course's shop meet. */
+/** Why the simulated traffic fails, and why the customer of the course's Tea Shop, who visits the Service `web`, does not get its page. */
 
 import { code, named } from '../../text/cause-text.ts'
 import type { CauseDefinitions, Of } from '../definition.ts'
@@ -12,6 +12,7 @@ export type ClientCause =
   | Of<'shop-without-cluster-ip', { alias: string | undefined }>
   | Of<'shop-runs-other-program', { pod: string; image: string }>
 
+/** For each limit, the words that complete "The Pods of Deployment `web` …", and the fix. */
 const LIMITS = {
   'cpu-saturated': {
     en: [

@@ -40,6 +40,7 @@ export const GATEWAY_CAUSES: CauseDefinitions<GatewayCause> = {
     }),
     remedies: (problem) => {
       const { field = [], cause } = problem
+      // This proposes the only Gateway of that name in another namespace, or else one with a similar name. `gateways` has `namespace/name`.
       const namesake = onlyOne(cause.gateways.filter((key) => key.endsWith(`/${cause.gateway}`)))
       const [namespace, name] =
         (namesake ?? similarName(keyFor(cause.namespace, cause.gateway), cause.gateways))?.split('/') ?? []

@@ -1,6 +1,9 @@
 /**
- * Why NetworkPolicies deny a connection. Among the remedies, the correction of a near miss comes first, because an added rule would
- * leave the mistake in place. The trial rejects an addition that opens or closes any other connection.
+ * Why NetworkPolicies deny a connection.
+ *
+ * There are two kinds of remedy. One corrects a rule that nearly allows the connection, such as one with a misspelt label, and the other
+ * adds a rule or a policy (`admit`). The correction is proposed first, because an addition would leave the mistake in place. Each proposal
+ * is tried on a copy of the cluster, and an addition is rejected if it opens or closes any other connection.
  */
 
 import { type KubeObject, keyFor } from '../../../api/object.ts'
@@ -47,6 +50,7 @@ export interface PodPort {
   readonly protocol: string
 }
 
+/** How the denied connection could be allowed. */
 interface Admission {
   readonly isDns: boolean
   /** Absent if one of the Pods has no label by which a policy could select it. */
@@ -55,6 +59,7 @@ interface Admission {
   readonly isFromAddress?: boolean
 }
 
+/** The arguments that all causes of a denied connection share. */
 interface Blocked {
   policy: string
   direction: PolicyType
@@ -65,7 +70,8 @@ interface Blocked {
 }
 
 /**
- * `policies` are all that isolate the Pod. `from` and `to` are Pods or addresses, and `client` and `server` the workloads of those Pods.
+ * A connection that no rule allows. `policies` are all the NetworkPolicies that isolate the Pod. `from` and `to` are Pods or addresses, and
+ * `client` and `server` the workloads of those Pods.
  */
 export type BlockedConnectionCause = Of<
   'policy-blocks-connection',
@@ -79,7 +85,7 @@ export type BlockedConnectionCause = Of<
   }
 >
 
-/** `pod` is at the other end than the Pod that the policy selects. A port is written as `53/UDP`. */
+/** In the causes about a peer, `pod` is that peer, and not the Pod that the policy protects. A port is written as `53/UDP`. */
 export type NetworkPolicyCause =
   | BlockedConnectionCause
   | Of<'policy-allows-other-port', Blocked & { port: string; allowed: readonly string[]; isServicePort: boolean }>
@@ -112,7 +118,7 @@ function additionZh({ direction, admission }: Blocked): string | undefined {
   return `在 NetworkPolicy ${code(addition.policy)} 的 ${field} 中添加这条规则：${fullCode(`- ${flowYaml(addition.rule)}`)}`
 }
 
-/** A change of the nearest rule may break what that rule is for, so a rule of its own is offered too. */
+/** The fix offers the `correction` of the nearest rule, and also a new rule, because the correction may break what that rule is for. */
 function fixEn(blocked: Blocked, correction?: string): string {
   const addition = additionEn(blocked)
   if (blocked.admission?.isDns)
@@ -127,7 +133,7 @@ function fixZh(blocked: Blocked, correction?: string): string {
   return `如果需要这个连接，${[correction, addition].filter(Boolean).join('；或者')}。`
 }
 
-/** What is true of one peer is true of its rule only if the rule has no other. */
+/** The subject of a sentence about a peer. It names the peer if its rule has several, because the sentence is then untrue of the rule. */
 const peerEn = ({ policy, direction, peer }: Blocked): string =>
   `${peer ? `The peer ${code(peer)} of an` : 'An'} ${direction.toLowerCase()} rule of NetworkPolicy ${code(policy)}`
 
@@ -139,7 +145,7 @@ const separateEn = ({ peer }: Pick<Blocked, 'peer'>): string =>
 
 const separateZh = ({ peer }: Pick<Blocked, 'peer'>): string => (peer ? '该规则的每一项都单独判断，没有一项匹配。' : '')
 
-/** The same edit as the checker's. */
+/** Proposes to add the rule or the policy that the detector has worked out for the denied connection. The checker makes the same edit. */
 function admit(problem: Problem): readonly Proposal[] {
   const [denial] = denialsIn([problem.chain])
   const addition = denial?.admission?.addition
@@ -161,9 +167,11 @@ function podAt({ world, chain }: Problem, end: 'peer' | 'server'): Pod | undefin
 }
 
 /**
- * Replaces a port name that no Pod declares, if the server or its Service has that name, or nearly that name, for the port. It replaces the
- * port of the Service too, but only in a rule that names its peers: a number alone does not show that the server's port should be open to
- * every client. A node port does show that, so it is replaced unless the policy also selects another server on that port.
+ * Proposes the port of the server in place of one in the rule that evidently stands for it. That is one of these:
+ * - A name that no Pod declares, if the server or its Service has that name, or nearly that name, for the port.
+ * - The port of the Service, but only in a rule that names its peers. The number alone does not show that the server's port should be open
+ *   to every client.
+ * - A node port of the Service, which does show that. It is not replaced if the policy also selects another server on that port.
  */
 function correctPort(problem: Problem<CauseOf<'policy-allows-other-port'>>): readonly Proposal[] {
   const { world, field = [], cause, object } = problem
@@ -208,7 +216,10 @@ function correctPort(problem: Problem<CauseOf<'policy-allows-other-port'>>): rea
   )
 }
 
-/** The selector has the name of the namespace, under a label that the namespace lacks. */
+/**
+ * Corrects a selector that has the name of the namespace under a label that the namespace lacks. For example, `name: shop` becomes
+ * `kubernetes.io/metadata.name: shop`.
+ */
 function correctNamespaceLabel(problem: Problem<CauseOf<'policy-namespace-labels-differ'>>): readonly Proposal[] {
   const { field = [], cause } = problem
   const path = [...field, 'matchLabels']
@@ -227,6 +238,10 @@ function correctPeerLabels(problem: Problem): readonly Proposal[] {
 
 const POLICY_LINTS = ['blocked-connection', 'blocked-dns', 'blocked-port', 'mistaken-peer', 'unknown-policy-port']
 
+/**
+ * How `kubefold check` reports a rule that nearly allows a connection. The sentence of the cause is added to the finding of a lint. Without
+ * such a finding, the cause is reported only if all objects of the cluster are known, because another policy could allow the connection.
+ */
 const NEAR_MISS_REPORTING: Reporting = { rules: POLICY_LINTS, addsDetail: true, needs: 'all-objects' }
 
 export const NETWORK_POLICY_CAUSES: CauseDefinitions<NetworkPolicyCause> = {

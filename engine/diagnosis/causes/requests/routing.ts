@@ -1,6 +1,8 @@
 /**
- * Why an Ingress or an HTTPRoute does not pass a request to its backend. A route publishes its backend, so no remedy proposes a backend
- * on the grounds that it answers.
+ * Why an Ingress or an HTTPRoute does not pass a request to its backend.
+ *
+ * A route makes its backend public. So a remedy proposes another Service only if its name shows that it was meant, and never just because
+ * that Service answers.
  */
 
 import { keyFor } from '../../../api/object.ts'
@@ -49,7 +51,9 @@ const REWRITE_TARGET = 'nginx.ingress.kubernetes.io/rewrite-target'
 
 export const onlyOne = <Item>(items: readonly Item[]): Item | undefined => (items.length === 1 ? items[0] : undefined)
 
-/** The port of the Service whose targetPort the route names, or else its only port. */
+/**
+ * The port of the Service that a route probably means by `written`: one with that `targetPort` or a similar name, or else its only port.
+ */
 function meantServicePort(problem: Problem, name: string, written: string): number | undefined {
   const { world, object, field = [] } = problem
   const namespace = (fieldValue(problem, field.with(-1, 'namespace')) as string | undefined) ?? object?.namespace
@@ -94,8 +98,9 @@ export const ROUTING_CAUSES: CauseDefinitions<RoutingCause> = {
       const { service, namespace, near, name: route } = problem.cause
       if (near?.type === 'other-namespace') return []
       const names = servicesIn(problem.world, namespace).map(({ metadata }) => metadata.name)
+      // The names differ only in a suffix such as `-svc`.
       const withSameStem = names.find((name) => withoutRole(name) === withoutRole(service))
-      // The Service has the name of the route, and the backend has a prefix or a suffix too.
+      // A Service has the name of the route, such as `shop`, and the missing backend contains that name, as `shop-web` does.
       const namesake = names.find((name) => name === route && `-${service}-`.includes(`-${name}-`))
       return setToEach(problem, [intendedNameOf(near), withSameStem, namesake])
     },
@@ -114,6 +119,7 @@ export const ROUTING_CAUSES: CauseDefinitions<RoutingCause> = {
     remedies: (problem) => {
       const { kind, service, port } = problem.cause
       const number = meantServicePort(problem, service, port)
+      // An Ingress writes its port as `port: {number: 80}`, and an HTTPRoute as `port: 80`.
       return setToEach(problem, [number && kind === 'Ingress' ? { number } : number])
     },
     reporting: { rules: ['missing-ingress-backend', 'missing-route-backend'] },
@@ -222,6 +228,7 @@ export const ROUTING_CAUSES: CauseDefinitions<RoutingCause> = {
     }),
     remedies: (problem) => {
       const { bytes } = problem.cause
+      // The size of the request, rounded up to whole mebibytes, which nginx writes as `8m`.
       return setToEach(problem, [bytes && `${Math.ceil(bytes / 1024 ** 2)}m`])
     },
   },

@@ -1,6 +1,8 @@
 /**
- * Why a port of a Service leads to no program. A trial shows that connections succeed, and not that they reach the right program, so a
- * remedy proposes a port only if something shows that it was meant.
+ * Why a connection to a port of a Service reaches no program, as when the `targetPort` is 80 and the Pods listen on 8080.
+ *
+ * Each remedy is tested on a copy of the cluster. That test shows that connections succeed, but not that they reach the right program: a
+ * port for metrics would pass too. So a remedy proposes a port only if something else shows that it was meant.
  */
 
 import type { Pod, Service } from '../../../api/types.generated.ts'
@@ -28,20 +30,33 @@ export type ServicePortCause =
   | Of<'service-target-port-closed', { service: string; port: number; pod: string; listening: readonly number[] }>
   | Of<'service-target-port-undeclared', { service: string; portName: string; pod: string; names: readonly string[] }>
 
+/** The Service in which the root cause lies. */
 export const serviceOf = (problem: Problem): Service => objectOf(problem) as Service
 
-/** The one open port of the Pod that can be meant. Another may be that of its metrics. */
+/**
+ * The port of the Pod that the broken `targetPort` should have named. The candidates are the ports on which the Pod listens, and to which
+ * the Service does not forward yet. In order of preference, it is:
+ * 1. the only candidate,
+ * 2. the candidate that has the same number as the `port` of the Service,
+ * 3. the only candidate that a container declares.
+ *
+ * Otherwise it is undefined, because a guess might pick the port for metrics.
+ */
 function meantTargetPort(problem: Problem, pod: Pod | undefined): number | undefined {
   if (!pod) return undefined
   const { ports = [] } = serviceOf(problem).spec
   const taken = ports.map((port) => targetPortOn(pod, port))
   const free = listeningPorts(problem.world, pod).filter((port) => !taken.includes(port))
   const declared = free.filter((port) => declaredPorts(pod).some(({ containerPort }) => containerPort === port))
+  // `problem.field` is `['spec', 'ports', index, 'targetPort']`, so its third item says which port of the Service is broken.
   const sameNumber = free.filter((port) => port === ports[Number(problem.field?.[2])]?.port)
   return [free, sameNumber, declared].find(({ length }) => length === 1)?.[0]
 }
 
-/** The client's setting gets a port that the Service has. Other clients already use that one, so the Service stays as it is. */
+/**
+ * Proposes to correct the client's setting, such as `db:3307`, to a port that the Service has. That is the port which forwards to the one
+ * that the client dialed, or else the only port. The Service stays as it is, because other clients already use it.
+ */
 function correctPort(problem: Problem<CauseOf<'service-port-unknown'>>): readonly Proposal[] {
   const { world, chain, cause } = problem
   const meant = cause.forwardingPort ?? (cause.ports.length === 1 ? cause.ports[0] : undefined)
@@ -58,12 +73,13 @@ function correctPort(problem: Problem<CauseOf<'service-port-unknown'>>): readonl
   if (!setting) return []
   const rewrite = (text: string): string =>
     text.replace(/[\w.-]+:\d+/g, (address) => (address === `${host}:${cause.port}` ? `${host}:${meant}` : address))
-  // The port may be implied by a scheme, or be in another setting.
+  // There is nothing to rewrite if the port is implied by a scheme, or is in another setting.
   return rewrite(setting.text) === setting.text ? [] : rewriteSetting({ ...problem, ...setting.place }, [rewrite])
 }
 
 export const backendsOf = (problem: Problem): readonly Pod[] => selectedPods(problem.world, serviceOf(problem))
 
+/** The lints that find a wrong `targetPort` in the manifests. */
 export const PORT_LINTS = ['closed-target-port', 'undeclared-target-port', 'unknown-port-name']
 
 export const SERVICE_PORT_CAUSES: CauseDefinitions<ServicePortCause> = {
@@ -107,11 +123,13 @@ export const SERVICE_PORT_CAUSES: CauseDefinitions<ServicePortCause> = {
       fix: '把该端口的 `protocol` 设为 `TCP`。',
     }),
     remedies: (problem) => {
+      // If a Pod declares a port with the same protocol, such as UDP, the Service is probably right, and nothing is proposed.
       const isMeant = backendsOf(problem)
         .flatMap(declaredPorts)
         .some(({ protocol }) => protocol === problem.cause.protocol)
       return isMeant ? [] : setToEach(problem, ['TCP'])
     },
+    // The manifests alone prove this cause, so `kubefold check` reports it even if that rule does not.
     reporting: { rules: ['unknown-service-address'], needs: 'manifests' },
   },
   'service-target-port-closed': {
@@ -139,6 +157,7 @@ export const SERVICE_PORT_CAUSES: CauseDefinitions<ServicePortCause> = {
     }),
     remedies: (problem) => {
       const { portName, names, pod } = problem.cause
+      // A port with a similar name is tried first, and then the number of the port that was probably meant.
       return setToEach(problem, [similarName(portName, names), meantTargetPort(problem, podNamed(problem, pod))])
     },
     reporting: { rules: PORT_LINTS },

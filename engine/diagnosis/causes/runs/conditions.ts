@@ -1,4 +1,7 @@
-/** The causes that follow from the violated condition itself: a field has another value than it requires, or an object is missing. */
+/**
+ * The causes that follow from the condition of a Check that was violated: a field has another value than it requires, or an object is
+ * missing.
+ */
 
 import { flowYaml } from '../../../std/flow-yaml.ts'
 import { code, fullCode, type Language, named } from '../../text/cause-text.ts'
@@ -25,6 +28,7 @@ export type ConditionCause = Readonly<
       /** The field with its value, such as `replicas: 1`. Undefined if the manifest does not set it. */
       setting: string | undefined
       requirement: Requirement
+      /** The values to try in the field, which would meet the requirement. */
       satisfyingValues: readonly unknown[]
     }
   | { type: 'wide-selector'; service: NamedObject; selector: Readonly<Record<string, string>>; workload: NamedObject }

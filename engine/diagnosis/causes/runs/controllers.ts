@@ -22,7 +22,7 @@ export type ControllerCause = Readonly<
   | { type: 'repeated-creation'; controller: string; kind: string }
 >
 
-/** The first is the default of Kubernetes. */
+/** The values to try in `stabilizationWindowSeconds`. The first is the default of Kubernetes. */
 const STABILIZATION_WINDOW_SECONDS = [300, 900]
 
 export const CONTROLLER_CAUSES = {

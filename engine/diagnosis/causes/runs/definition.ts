@@ -45,7 +45,7 @@ export type Definition<Described, Name = string> = Readonly<Record<Language, (ca
   readonly effect?: Readonly<Record<Language, string>>
   /** The values to try in the blamed field, one at a time and the likeliest first. `undefined` removes the field. */
   readonly remedyValues?: (cause: Described) => readonly unknown[]
-  /** `fix` asks for something that no trial makes, such as a change of the program, so it is still shown when the trials have failed. */
+  /** `fix` also asks for something that the checker cannot try, such as a change of the program, so it is shown even if its edits fail. */
   readonly hasFurtherAdvice?: true
 }
 

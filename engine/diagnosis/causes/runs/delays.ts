@@ -8,6 +8,7 @@ import type { Definitions, NamedObject } from './definition.ts'
 import { timeSpanText } from './phrases.ts'
 
 export type DelayCause = Readonly<
+  /** `tolerationsToLeave` is the list to try as a remedy. With it, a Pod is evicted soon after its node becomes unreachable. */
   | { type: 'slow-failover'; tolerationSeconds: number; tolerationsToLeave: readonly Toleration[] }
   | { type: 'endless-toleration'; workload: NamedObject; tolerationsToLeave: readonly Toleration[] }
   | { type: 'stateful-pod-on-lost-node' }
@@ -23,6 +24,7 @@ export type DelayCause = Readonly<
 
 /** A wait that is no longer than this is ordinary. */
 export const USUAL_WAIT_SECONDS = 30
+/** The wait to try if even an ordinary one misses the deadline. */
 const SHORT_WAIT_SECONDS = 5
 
 export const DELAY_CAUSES = {

@@ -29,6 +29,7 @@ export const EXTRA_POD_CAUSES = {
           ? '调小`maxSurge`（它不计入正在终止的Pod）。如果两个版本绝不能同时运行，请改用`Recreate`策略。'
           : '改用`Recreate`策略，或改用StatefulSet，后者在Pod被删除时也会等它停止。',
     }),
+    // These are values for `spec.strategy`.
     remedyValues: ({ podCount }) => [
       ...(podCount > 2 ? [{ rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }] : []),
       { type: 'Recreate' },

@@ -19,7 +19,9 @@ export type JobCause = Readonly<
   | { type: 'schedule-not-due'; cronJob: NamedObject; schedule: string }
 >
 
+/** The remedy for `backoff-limit-too-low` raises `backoffLimit` by this much. */
 const FURTHER_ATTEMPTS = 3
+/** The value to try in `ttlSecondsAfterFinished`. */
 const FINISHED_JOB_TTL_SECONDS = 60
 
 export const JOB_CAUSES = {
@@ -75,6 +77,7 @@ export const JOB_CAUSES = {
       statement: `Job ${code(job)}在计划时间过去${timeSpanText(runningFor, 'zh-cn')}后仍在运行，而${named(cronJob)}设置了\`concurrencyPolicy: Forbid\`，在它结束之前不会启动新的Job。`,
       fix: '在Job模板中设置`activeDeadlineSeconds`，让卡住的Job被终止。',
     }),
+    // The value to try in `activeDeadlineSeconds`, so that a Job is stopped when the next one is due.
     remedyValues: ({ interval }) => [interval / seconds(1)],
   },
   'overlapping-jobs': {

@@ -63,7 +63,7 @@ function storageWords(storage: DirectoryStorage): Readonly<Record<Language, Stor
   }
 }
 
-/** Says where the directory is kept. The story of the run also begins with it. */
+/** The sentence that says where the directory is kept. The checker also uses it to begin its account of the failed run. */
 export function storageStatement({ workload, directory, storage }: LostDataCause, language: Language): string {
   const { place } = storageWords(storage)[language]
   return language === 'en'

@@ -24,8 +24,10 @@ export type LostPodCause = Readonly<
       /** That field with its value. */
       setting: string
       replicas: number
+      /** How many Pods must stay available. */
       needed: number
     }
+  /** `tolerationsToStay` is the list to try as a remedy: the present tolerations, and those for the `NoExecute` taints of the node. */
   | { type: 'evicted-by-taint'; workload: NamedObject; tolerationsToStay: readonly unknown[] }
   | { type: 'never-restarted'; pod: NamedObject }
   | { type: 'unmanaged-pod'; pod: NamedObject }
@@ -35,6 +37,7 @@ export type LostPodCause = Readonly<
   | { type: 'injected-restart' }
 >
 
+/** The values to try in `minReadySeconds`, so that a rollout stalls at a Pod that fails soon after it has become ready. */
 const MIN_READY_SECONDS = [30, 120]
 
 export const LOST_POD_CAUSES = {

@@ -1,4 +1,7 @@
-/** The causes of a connection that NetworkPolicies should deny and do not, and of one denial that the diagnosis cannot see. */
+/**
+ * The causes of a connection that NetworkPolicies should deny and do not. `policy-blocks-proxy` is the opposite case, in which they keep a
+ * proxy, such as an Ingress controller, from its backend. It is here because the rest of the diagnosis cannot see that denial.
+ */
 
 import type { NetworkPolicyPeer } from '../../../api/types.generated.ts'
 import { flowYaml } from '../../../std/flow-yaml.ts'
@@ -20,10 +23,10 @@ type AllowingRule = {
 export type NetworkPolicyCause = Readonly<
   | { type: 'pod-not-isolated'; pod: string; workload: NamedObject; isIngress: boolean }
   | AllowingRule
-  /** Without `intendedPorts`, the condition allows this peer every port. */
+  /** `intendedPorts` are the ports that the condition allows this peer. If it allows every port, they are undefined. */
   | { type: 'policy-allows-port'; policy: NamedObject; rule: string; intendedPorts: readonly unknown[] | undefined }
   | { type: 'host-network'; pod: string }
-  /** These are titles, such as `Ingress default/web`. */
+  /** Each argument has the kind, the namespace and the name of an object, as in `Ingress default/web`. */
   | { type: 'policy-blocks-proxy'; policy: string; proxy: string; server: string }
 >
 

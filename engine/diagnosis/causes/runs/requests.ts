@@ -1,4 +1,4 @@
-/** The causes of requests that fail or are slow. Traffic names a `server` or a `caller` by its title, such as `Deployment default/web`. */
+/** The causes of requests that fail or are slow. A `server` or a `caller` is a workload, written as in `Deployment default/web`. */
 
 import { counted } from '../../../std/plural.ts'
 import { code, named } from '../../text/cause-text.ts'
@@ -21,6 +21,7 @@ export type RequestCause = Readonly<
   | { type: 'slow-server'; server: string }
 >
 
+/** The amounts by which the remedy for `grace-period-too-short` tries to lengthen the grace period, one after the other. */
 const EXTRA_GRACE_SECONDS = [30, 120, 900]
 
 export const REQUEST_CAUSES = {

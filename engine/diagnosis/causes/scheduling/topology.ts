@@ -38,6 +38,10 @@ const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
 
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution'
 
+/**
+ * Proposes to turn a required term of Pod anti-affinity into a preferred one with the highest weight. `field` is that term, so it ends in
+ * the name of the required list and an index. If the list has no other term, it is removed too.
+ */
 function preferInstead(problem: Problem): readonly Proposal[] {
   const { field = [] } = problem
   const rules = field.slice(0, -2)
@@ -95,7 +99,7 @@ export const TOPOLOGY_CAUSES: CauseDefinitions<TopologyCause> = {
     }),
     remedies: (problem) => {
       const [preferred = []] = preferInstead(problem)
-      // The old Pods keep the new ones away until one of them has made room.
+      // The old Pods keep their required rule, which keeps the new ones away. So a second proposal also lets the rollout remove one first.
       const room = ['spec', 'strategy', 'rollingUpdate', 'maxUnavailable']
       const canMakeRoom = problem.cause.isMutual && fieldValue(problem, room) !== undefined
       return [preferred, canMakeRoom ? [...preferred, ...setFields(problem, [room, 1])] : []]
@@ -111,7 +115,7 @@ export const TOPOLOGY_CAUSES: CauseDefinitions<TopologyCause> = {
       statement: `必需的 Pod 反亲和性不允许 ${named(object!)} 的新 Pod 进入已有其 Pod 的 ${code(key)} 拓扑域，而 \`maxUnavailable\` 折合 0 个 Pod，所以滚动更新不能先删除旧 Pod。`,
       fix: `允许滚动更新先删除一个旧 Pod，期间可用的 Pod 会少一个：${allowOneUnavailable(object!)}。如果只有一个副本，这会中断服务。或者添加 ${code(key)} 取值不同的节点。`,
     }),
-    // With one replica, this would trade a stuck rollout for an outage.
+    // This proposes `maxUnavailable: 1`, except with one replica, where that would trade a stuck rollout for an outage.
     remedies: (problem) => (Number(fieldValue(problem, ['spec', 'replicas'])) > 1 ? setToEach(problem, [1]) : []),
   },
   'anti-affinity-of-other-pod': {

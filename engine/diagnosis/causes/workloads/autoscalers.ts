@@ -35,6 +35,7 @@ export const AUTOSCALER_CAUSES: CauseDefinitions<AutoscalerCause> = {
     }),
     remedies: (problem) => {
       const { near } = problem.cause
+      // The detector blames `kind` if an object of another kind has that name, and otherwise `name`.
       return setToEach(problem, [near?.type === 'other-kind' ? near.kind : intendedNameOf(near)])
     },
   },

@@ -11,12 +11,12 @@ import type { OfContainer } from './container-starts.ts'
 import { lowMemoryLimitFix } from './start-failures.ts'
 
 export type ContainerExitCause = OfContainer &
-  /** `holder` is a daemon, or the namespace and the name of a Pod. */
   (
     | {
         readonly type: 'container-port-taken-on-node'
         readonly port: number
         readonly node: string
+        /** What already uses the port: a daemon of the node, or a Pod, given by its namespace and name. */
         readonly holder: string
       }
     | { readonly type: 'container-port-taken'; readonly port: number; readonly holder: string }
@@ -30,7 +30,7 @@ export type ContainerExitCause = OfContainer &
         readonly skipsEntrypoint?: boolean
         /** Other lines follow `logLine`. */
         readonly isEarlierLine?: boolean
-        /** The telling line of the termination message. */
+        /** The line of the termination message that best tells of the failure. */
         readonly message?: string
         /** What was not read from a real cluster, and might explain the log. */
         readonly lookup?: Lookup
@@ -51,10 +51,10 @@ export type ContainerExitCause = OfContainer &
 
 const MEBIBYTE = 1024 ** 2
 
-/** Few programs run in less. */
+/** The lowest memory limit that a doubling proposes, because few programs run in less. */
 const LEAST_MEBIBYTES = 64
 
-/** The limit of the previous revision if that was higher, and then each doubling. */
+/** Proposes the limit of an earlier revision if that was higher, and then 2, 4, 8 and 16 times the present limit, from at least 64Mi. */
 function raiseMemoryLimit(problem: Problem, limit: string): readonly Proposal[] {
   const earlier = earlierValue(problem)
   const wasHigher = typeof earlier === 'string' && wholeUnits(earlier) > wholeUnits(limit)
@@ -161,10 +161,11 @@ export const CONTAINER_EXIT_CAUSES: CauseDefinitions<ContainerExitCause> = {
       fix: changeZh(lowMemoryLimitFix(limit)['zh-cn'], link),
     }),
     remedies: (problem) => {
-      // `128m` is a fraction of a byte, and `128` is bytes.
+      // The unit may be wrong: `128m` is a fraction of a byte, and `128` is 128 bytes. So the first proposal is `128Mi`.
       const number = /^(\d+)m?$/.exec(problem.cause.limit)?.[1]
       const limit = problem.field ?? []
       const request = limit.with(-2, 'requests')
+      // A request with the same value has the same mistake, and is corrected too.
       const isCopied = fieldValue(problem, request) === fieldValue(problem)
       const inMebibytes = (isCopied ? [limit, request] : [limit]).map((path) => [path, `${number}Mi`] as const)
       return [

@@ -56,7 +56,7 @@ export type ContainerStartCause = OfContainer &
     | { readonly type: 'container-hook-failed' | 'container-hook-running' }
   )
 
-/** Writes the whole command line as `command`, where `change` gets the words of `command` and `args`. */
+/** Proposes a new `command` without `args`. `change` gets the present words of both, and returns those of the new command. */
 function changeCommand(problem: Problem, change: (words: readonly string[]) => readonly string[]): readonly Proposal[] {
   const path = containerPathOf(problem)
   const { command, args = [] } = (path && (fieldValue(problem, path) as Container | undefined)) ?? {}
@@ -64,7 +64,7 @@ function changeCommand(problem: Problem, change: (words: readonly string[]) => r
   return [setFields(problem, [[...path, 'command'], change([...command, ...args])], [[...path, 'args'], undefined])]
 }
 
-/** Of a user without privileges, by convention. */
+/** The ID of the user `nobody`, which by convention has no privileges. */
 export const UNPRIVILEGED_UID = 65534
 
 export const CONTAINER_START_CAUSES: CauseDefinitions<ContainerStartCause> = {
@@ -123,6 +123,7 @@ export const CONTAINER_START_CAUSES: CauseDefinitions<ContainerStartCause> = {
       const { similarName } = problem.cause
       const path = problem.field ?? []
       return [
+        // The similar name replaces the first word of the blamed list. If the image is blamed, there is no such word.
         ...setToEach(problem, path.at(-1) === 'image' ? [] : [similarName], [...path, 0]),
         ...restoreField(problem),
       ]
@@ -146,6 +147,7 @@ export const CONTAINER_START_CAUSES: CauseDefinitions<ContainerStartCause> = {
     }),
     remedies: (problem) =>
       changeCommand(problem, ([first = '', ...rest]) =>
+        // Plain words are split at their spaces. A command with other characters, such as quotes or `|`, is left to a shell.
         /^[\w ./:=,-]+$/.test(first)
           ? [...first.trim().split(/ +/), ...rest]
           : ['sh', '-c', [first, ...rest].join(' ')],
@@ -167,6 +169,7 @@ export const CONTAINER_START_CAUSES: CauseDefinitions<ContainerStartCause> = {
         link,
       ),
     }),
+    // This proposes to move `command` to the front of `args`, so that the entrypoint of the image gets the options.
     remedies: (problem) => {
       const path = containerPathOf(problem)
       const { command, args = [] } = (path && (fieldValue(problem, path) as Container | undefined)) ?? {}

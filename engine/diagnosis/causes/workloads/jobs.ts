@@ -14,7 +14,10 @@ export type JobCause = OfWorkload &
     | { readonly type: 'job-incomplete' }
     | { readonly type: 'job-failed'; readonly reason: string }
     | { readonly type: 'job-deadline-exceeded'; readonly seconds: number }
-    /** Without `finished`, this was not observed, and follows from the image of `running`. */
+    /**
+     * `finished` and `running` are containers. Without `finished`, the Job was not seen to hang, but the real image of `running` never
+     * ends.
+     */
     | { readonly type: 'job-held-by-sidecar'; readonly finished?: string; readonly running: string }
     | { readonly type: 'job-never-ends'; readonly container: string }
     | { readonly type: 'cron-job-run-unhealthy'; readonly job: string; readonly blocksLaterRuns: boolean }
@@ -80,12 +83,13 @@ export const JOB_CAUSES: CauseDefinitions<JobCause> = {
     }),
     remedies: (problem) => {
       const { world, object, field = [] } = problem
+      // This proposes to move the container to `initContainers`, as a sidecar. It needs a `field` that ends in `containers[i]`.
       if (!object || typeof field.at(-1) !== 'number') return []
       const sidecar = { ...jsonMapAt(storedObject(storeOf(world), object), ...field), restartPolicy: 'Always' }
       const asInitContainer = appending(problem, [...field.slice(0, -2), 'initContainers'], sidecar)
       return [setFields(problem, asInitContainer, [field, undefined])]
     },
-    // The Job neither completes nor fails, so no further Pod is created.
+    // It is listed among the problems with creating Pods, because the Job neither completes nor fails, and so no further Pod is created.
     stage: 'pod-creation',
     reporting: { rules: [], needs: 'manifests' },
   },

@@ -22,7 +22,7 @@ type PullProblem =
   | 'too-slow'
   | 'unpack'
 
-/** These are concluded from the words of a real container runtime. */
+/** These causes are concluded from the error message of a real container runtime. */
 export type ObservedImageCause = OfImage &
   (
     | { readonly type: 'image-not-in-registry'; readonly registry: string; readonly lacksRepository: boolean }
