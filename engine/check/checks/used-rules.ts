@@ -1,6 +1,9 @@
 /**
- * Makes sure that each image rule of a Check, and each rule that one of its steps changes, applies to a container. If `{match: shop/web, startup: 30s}`
- * matches no image, no slow start is simulated, and the Check has not tested what it says. Any other rule of the Config also serves other Checks.
+ * Makes sure that each image rule of a Check, and each rule that one of its steps changes, applies to a container. If
+ * `{match: shop/web, startup: 30s}` matches no image, no slow start is simulated, and the Check has not tested what it
+ * says.
+ *
+ * The other rules of the Config need not apply, because they may be meant for other Checks.
  */
 import { allContainers } from '../../api/pod-template.ts'
 import { allPods, storeOf, type World } from '../../cluster/world.ts'
@@ -34,6 +37,7 @@ interface RuleUse {
   readonly isStep: boolean
 }
 
+/** Lists the entries of the Check's `images`, and its steps with `image`. `rules` are those that such a step may change. */
 function ruleUsesOf({ images = [], steps }: CheckFile, rules: readonly ImageRule[]): readonly RuleUse[] {
   const own = images.flatMap((rule, index) =>
     // `failing-rules.ts` asks more of a rule with an exit code.
@@ -66,6 +70,8 @@ function problemOfUse(
 ): UnusedRule | undefined {
   const problems = needed.map((rule) => {
     const problem = whyUnused(rule, rules, containers, mentioned)
+    // Usually, a rule is unused if an earlier one matches the same containers. That is no problem for a rule that only
+    // states traits, such as `keepsData`, or for a `*` rule that is a default after more specific ones.
     const mayBeShadowed = !isStep && (onlyStatesTraits(rule) || isSpareDefault(rule, rules))
     return problem?.type === 'shadowed-rule' && mayBeShadowed ? undefined : problem
   })
@@ -139,7 +145,8 @@ export function requireUsedRules(
   if (unusedWith(inManifests).length === 0) return search(options)
 
   const { outcome, started } = searchAndCollectContainers(options, search)
-  // A violation may end the run before the container starts.
+  // A violation may end the run before the container starts. If a script or a controller could have started an image
+  // that the Check does not spell out, the rule is therefore not reported.
   const isBroken = outcome.expectations.some(({ verdict }) => verdict === 'broken')
   const mayStartLater = isBroken && (mayAssembleImages(script) || check.controllers)
   if (outcome.runs === 0 || mayStartLater) return outcome

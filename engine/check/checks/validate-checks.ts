@@ -28,7 +28,10 @@ interface ValidatedInputs {
 const unreadInputNote = ({ place }: FindingLocation, problem: string): Finding =>
   createFinding(checkNotRunRule, { place }, { type: 'unread-input', problem })
 
-/** A step may name a generated file, and the folder of generated manifests may still be empty. */
+/**
+ * Turns an error about a missing file or an empty folder into a note. A step may name a generated file, and the folder
+ * of generated manifests may still be empty.
+ */
 function asNoteIfFileIsMissing(finding: Finding): Finding {
   const type = causeUnder(invalidCheckRule, finding)?.type
   return type === 'step-file-missing' || type === 'empty-manifests'
@@ -36,9 +39,13 @@ function asNoteIfFileIsMissing(finding: Finding): Finding {
     : finding
 }
 
-/** The controllers of a Check are not required, because only a simulation would run them. */
+/**
+ * Loads the manifests and files that the Check names, and reports what is wrong with them. Its controllers are not
+ * required, because only a simulation would run them.
+ */
 function validateInputs(files: FileTree, found: FoundCheck, check: CheckFile, flags: CheckFlags): ValidatedInputs {
-  // A run ends with a usage error if a path in `spec.manifests` cannot be used. Here, only the reading of this Check's inputs ends.
+  // If a path in `spec.manifests` cannot be used, `files.reject` would end the whole command with a usage error. It is
+  // replaced here, so that only this Check gets a finding.
   let rejection: Error | undefined
   const reject: FileTree['reject'] = (message, cause) => {
     rejection = new Error(message, { cause })

@@ -1,6 +1,7 @@
 /**
- * Makes a verdict conditional if kubefold has warned of a mistake behind it that the runs could not show. For example, a stand-in passes
- * the preStop hook `command: ["sleep 10"]`, and so its release loses no request, but the lint `shell-syntax` knows that the real hook fails.
+ * Makes a verdict conditional if kubefold has warned of a mistake behind it that the runs could not show. For example,
+ * a stand-in passes the preStop hook `command: ["sleep 10"]`, and so its release loses no request, but the lint
+ * `shell-syntax` knows that the real hook fails.
  *
  * A warning may be wrong, so the verdict is not `broken`. An `ignore` for the warning accepts the condition too.
  */
@@ -22,7 +23,10 @@ import { laterWarningsOf } from './warnings/later-warnings.ts'
 import { objectsBehind } from './warnings/objects-behind.ts'
 import { UNSIMULATED_RULES } from './warnings/unsimulated-rules.ts'
 
-/** @param states Those in which the versions that the steps release can be seen. */
+/**
+ * Returns the warnings about mistakes that the commands of the steps have introduced.
+ * @param states The states of the cluster in which the versions that the steps release can be seen.
+ */
 function warningsOfSteps(searched: SearchedCheck, states: readonly World[]): readonly Finding[] {
   const { check, inputs, options, locate } = searched
   if (!check.steps.some((step) => 'run' in step)) return []
@@ -45,6 +49,10 @@ function conditionalFinding(warning: Finding, expectations: readonly Expectation
   return { ...finding, predictedBy: [rule] }
 }
 
+/**
+ * Adds "only if the warning … is harmless" to each verdict `held` that depends on an object with such a warning. Each
+ * of those warnings also gets a finding that names the expectations.
+ */
 export function withWarnedVerdicts(
   outcome: CheckOutcome,
   searched: SearchedCheck,

@@ -1,11 +1,14 @@
 /**
- * Finds out whether the expectations that held with the plain stand-in hold for every ordinary program, and otherwise
- * on which facts they depend. For example, a release without a readiness probe loses no request only if its server
- * starts at once.
+ * Finds out whether an expectation held only because a stand-in is a perfect program. For example, a release without a
+ * readiness probe loses no request only if its server starts at once.
  *
- * For each entry of `variations.ts`, the search assumes all of its facts at once, and looks for a run that fails. It
- * shrinks that failure to the facts that decide, and finds the limit of each (`shrink-facts.ts`). That gives one
- * condition. It then searches again within that limit, because a second fact may break the same expectation.
+ * The search repeats the Check with facts assumed about its programs, such as "`web` takes 5s to start"
+ * (`model/runs/ordinary-program.ts`). For each set of facts in `variations.ts`, it does this:
+ *
+ * 1. It assumes all of those facts at once, and looks for a run that fails.
+ * 2. It drops the facts that the failure does not need, and finds the limit up to which each remaining one is harmless
+ *    (`shrink-facts.ts`). That gives one condition, such as "only if `web` starts within 1s".
+ * 3. It searches again within that limit, because a second fact may break the same expectation.
  */
 
 import type { UndecidedReason } from '../../findings/checks/undecided-wording.ts'
@@ -19,13 +22,16 @@ import { VARIATIONS } from './variations.ts'
 
 /** Some expectations that hold only for some programs, and the conditions on those programs. */
 export interface ProgramDependence {
-  /** Those that the failure breaks. A failed step or installation leaves none of them tested. */
+  /** The expectations that the failure breaks. If a step or the installation fails, that is all which were being judged. */
   readonly expectations: readonly Expectation[]
   /** The first failure, with only the facts that it needs. */
   readonly failure: ProgramFailure
-  /** They hold if all of these are met. Empty if the failure needs no fact at all. */
+  /** The expectations hold if all of these conditions are met. Empty if the failure needs no fact at all. */
   readonly conditions: readonly ProgramCondition[]
-  /** The programs that remain if the first fact of each condition is within its limit. Undefined if even those fail. */
+  /**
+   * All facts, after the first fact of each condition has been lowered to its limit, or dropped if it has no harmless
+   * value. Undefined if a run fails even with those.
+   */
   readonly harmlessFacts: readonly ProgramFact[] | undefined
 }
 
@@ -35,9 +41,16 @@ export interface ProgramResult {
   readonly undecided: ReadonlyMap<Expectation, UndecidedReason>
 }
 
-/** A report with more conditions would be too long to read. Their causes are usually alike. */
+/**
+ * How many times `dependenceOf` looks for a condition. A report with more conditions would be too long to read, and
+ * their causes are usually alike.
+ */
 const MAX_ROUNDS = 4
 
+/**
+ * Finds the first of the Checks that fails with these facts, and returns that failure with only the facts that it
+ * needs.
+ */
 function firstFailureAmong(
   programs: Programs,
   checks: readonly CheckFile[],
@@ -51,6 +64,7 @@ function firstFailureAmong(
   return undefined
 }
 
+/** Returns the expectation that the failure violates. If a step or the installation failed, it returns all of `open`. */
 function brokenBy(failure: ProgramFailure, open: readonly Expectation[]): readonly Expectation[] {
   const violated = violatedExpectationOf(failure)
   return violated && !stepError(failure.run!) ? [violated] : open
@@ -84,6 +98,7 @@ function dependenceOf(
   return { expectations, failure: first, conditions, harmlessFacts: failure ? undefined : facts }
 }
 
+/** Finds a failure and its conditions, and then does the same for the expectations that this failure has not broken. */
 function dependencesAmong(
   programs: Programs,
   checks: readonly CheckFile[],
@@ -98,8 +113,9 @@ function dependencesAmong(
 }
 
 /**
+ * Returns the expectations that hold only for some programs, and those that a run with other programs could not decide.
  * @param checks The Check, once for each value of its `forEach`.
- * @param held The expectations that held with the plain stand-in.
+ * @param held The expectations that held when no fact was assumed.
  */
 export function searchPrograms(
   given: Programs,

@@ -1,8 +1,10 @@
 /**
- * Lets Jobs run for long. The Job of a CronJob never overlaps with the next if it takes only a few seconds, so it
- * cannot test an expectation such as "at most one backup runs at a time".
+ * Makes the stand-ins of Jobs run for a long time, for the two kinds of expectation that a short Job cannot test.
  *
- * Likewise, a migration that takes a few seconds ends before any new Pod is ready, even if nothing makes that Pod wait for it.
+ * - "At most one backup runs at a time." The Job of a CronJob never overlaps with the next if it takes only a few
+ *   seconds.
+ * - "No new Pod is ready before the migration has succeeded." A migration that takes a few seconds ends before any new
+ *   Pod is ready, even if nothing makes that Pod wait for it.
  *
  * Only an `always` or a `never` gets such Jobs. An expectation with a deadline says itself how long a Job may take.
  */
@@ -20,12 +22,15 @@ import type { Programs } from './trials.ts'
 export const limitsCount = (expectation: Expectation): boolean =>
   appliesThroughout(expectation) && conditionsOf(expectation).some(({ readsCounts }) => readsCounts)
 
-/** It relates the status of a Job to Pods, as in "no Pod of the new version is ready before the migration has succeeded". */
+/**
+ * Whether it is an `always` or a `never` that relates the status of a Job to Pods, as in "no Pod of the new version is
+ * ready before the migration has succeeded".
+ */
 export const ordersPodsAfterJob = (expectation: Expectation): boolean =>
   appliesThroughout(expectation) &&
   conditionsOf(expectation).some((one) => one.readsStatus && listsKind(one, 'Job') && listsKind(one, 'Pod'))
 
-/** The programs of Jobs that no CronJob creates, with the time of a long migration. */
+/** Returns the facts that make each Job take `ORDINARY_PROGRAM.longJob`, except for the Jobs of CronJobs. */
 export const longMigrationFactsOf = ({ unknownFacts }: Programs): readonly ProgramFact[] =>
   unknownFacts.flatMap((fact) =>
     fact.type === 'startup' && fact.program.runsToCompletion && kindInTitle(fact.program.workload) === 'Job'
@@ -33,21 +38,22 @@ export const longMigrationFactsOf = ({ unknownFacts }: Programs): readonly Progr
       : [],
   )
 
-/** Enough to find the shortest interval of a schedule such as `0 9,10 * * *`. */
+/** How many due times are compared. They are enough to find the shortest interval of a schedule such as `0 9,10 * * *`. */
 const COMPARED_SCHEDULES = 12
 
 /** The Job runs for one and a half intervals, so the next one is due while it still runs. */
 const INTERVALS_OF_LONG_JOB = 1.5
 
-/** Infinite if the CronJob is not due twice. */
+/** Returns the shortest time between two due times of the CronJob. It is infinite if the CronJob is not due twice. */
 function shortestIntervalOf(cronJob: CronJob, now: Millis): Millis {
   const times = dueTimesOf(cronJob, now, COMPARED_SCHEDULES)
   return Math.min(...times.slice(1).map((time, index) => time - times[index]!))
 }
 
 /**
- * For each CronJob that the expectations speak of, a long run, unless a rule states how long one of its containers runs. If it replaces a
- * Job that is still running, that Job may also go on after SIGTERM.
+ * Returns up to two facts for each CronJob that the expectations are about. The first makes its Job outlast the
+ * interval of its schedule, unless an image rule states how long one of its containers runs. The second applies with
+ * `concurrencyPolicy: Replace`, and makes the Job that is being replaced go on after SIGTERM.
  */
 export function longJobFactsOf(programs: Programs, expectations: readonly Expectation[]): readonly ProgramFact[] {
   const initial = programs.startWith([])!

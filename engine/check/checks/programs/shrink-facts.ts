@@ -1,6 +1,10 @@
 /**
- * Shrinks the programs of a failed run towards the plain stand-in, which leaves the facts that decide. Suppose that a release fails when
- * twelve services start slowly and call each other. It may be enough that `web` alone takes 2s to start, and 1s may do no harm.
+ * Reduces the facts that a failed run assumed about its programs to those that cause the failure, and finds a limit for
+ * each.
+ *
+ * Suppose that a release fails when twelve services start slowly and call each other. `withFewestFacts` may find that
+ * the slow start of `web` alone is enough. `conditionOf` may then find that a start of 2s still fails, and that 1s does
+ * no harm.
  */
 import { fewest, least } from '../../../search/shrink.ts'
 import { unique } from '../../../std/lists.ts'
@@ -10,11 +14,15 @@ import { kindInTitle } from '../../model/objects/identity.ts'
 import type { FactLimit, ProgramCondition, ProgramFact } from '../../model/runs/ordinary-program.ts'
 import { type ProgramFailure, type Programs, repeatFailure } from './trials.ts'
 
-/** Returns the failure with the fewest facts. It has none if the plain stand-in fails too, under faults that the search had not tried. */
+/**
+ * Repeats the failed run with fewer and fewer facts, and returns the smallest failure. That has no facts if the run
+ * also fails with plain stand-ins, which can happen under faults that the search with stand-ins had not tried.
+ */
 export function withFewestFacts(programs: Programs, first: ProgramFailure): ProgramFailure {
   let smallest = first
   const fails = (facts: readonly ProgramFact[]): boolean => {
-    // The search with stand-ins has judged the other placements already.
+    // If the failure needs the Pods on other nodes, at least one fact stays. The search with plain stand-ins has judged
+    // such placements already.
     if (facts.length === 0 && first.placed) return false
     const failure = repeatFailure(programs, first, facts)
     smallest = failure ?? smallest
@@ -27,12 +35,20 @@ export function withFewestFacts(programs: Programs, first: ProgramFailure): Prog
   return smallest
 }
 
-/** The time of a CronJob's long Job is then found to a tenth of its schedule's interval. */
+/**
+ * The time of a CronJob's Job is searched in this many equal steps. A long Job takes one and a half intervals of its
+ * schedule, so a step is a tenth of that interval.
+ */
 const MAX_TIME_STEPS = 15
 
+/** The CPU time of a request is searched in steps of 0.1ms. */
 const CPU_STEPS_PER_MILLISECOND = 10
 
-/** The largest value of the fact with which the run passes: whole seconds of a start, or tenths of a millisecond of CPU. */
+/**
+ * Returns the fact with the largest value at which the run passes: a shorter start, a cheaper request, or a program
+ * that only finishes its requests after SIGTERM (`drain`). Undefined if only the behaviour of the plain stand-in is
+ * harmless. A call is either made or not, so it has no milder value.
+ */
 function harmlessValueOf(fact: ProgramFact, fails: (milder: ProgramFact) => boolean): ProgramFact | undefined {
   switch (fact.type) {
     case 'startup': {

@@ -14,6 +14,7 @@ import { workloadOfPod } from '../run/pod-workload.ts'
 /** A condition that involves more workloads than this, such as `ready`, asks the same of each, and does not compare them. */
 const MAX_RELATED_WORKLOADS = 3
 
+/** Returns the workloads whose order of starting may matter to the expectation. The list is empty if no order does. */
 function workloadsRelatedBy(expectation: Expectation, initial: InitialState): readonly string[] {
   // An `eventually` asks only about the end, and traffic fails most if every program is slow.
   if (expectation.is === 'eventually' || trafficQueriesOf(expectation).length > 0) return []
@@ -22,7 +23,10 @@ function workloadsRelatedBy(expectation: Expectation, initial: InitialState): re
   return workloads.length > 1 && workloads.length <= MAX_RELATED_WORKLOADS ? workloads : []
 }
 
-/** One set of facts for each of those workloads, in which it alone starts slowly. */
+/**
+ * Returns one set of facts for each workload that an expectation compares with another. In that set, only this workload
+ * starts slowly.
+ */
 export function startOrdersOf(
   { expect, alreadyBroken = [] }: CheckFile,
   initial: InitialState,

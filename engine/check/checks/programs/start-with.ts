@@ -14,9 +14,9 @@ const callsAmong = (facts: readonly ProgramFact[]): readonly CallFact[] => facts
 
 /**
  * Returns the fields that make one version of a program perform its calls: `needs` for a Job or an init container, and
- * `paths` for a server.
- * @param configuration The hash that identifies the version. Undefined for the one that was deployed, which also stands
- *   for those that the search has not seen.
+ * `paths` for a server. A step such as `kubectl set env` creates a new version, which may name other addresses.
+ * @param configuration The hash of that version's command line, variables, ConfigMaps and Secrets. Undefined for the
+ *   version that was deployed, which also stands for those that the search has not seen.
  */
 function callFieldsOf(calls: readonly CallFact[], configuration?: number): Partial<AssumedProgram> {
   const isMade = ({ onlyIn, exceptIn = [] }: CallFact): boolean =>
@@ -28,7 +28,9 @@ function callFieldsOf(calls: readonly CallFact[], configuration?: number): Parti
   const made = urls.map((url) => ({ url }))
   if (isOfProbes)
     return { paths: pathsWithCalls(made, []), probedHosts: calls.flatMap(({ probedHost }) => probedHost ?? []) }
-  // A probe that made a new call would stop its release before any user noticed, and nothing says that it does.
+  // If a step has introduced a call, the probes of that version pass even if its calls fail (`hasShallowProbes`).
+  // Otherwise, a bad address would fail the probe and stop the release before any user noticed, and nothing says that
+  // the real probe does so.
   const hasNewCall = calls.some((call) => call.onlyIn && isMade(call))
   return { paths: pathsWithCalls(made, probePaths), ...(hasNewCall && { hasShallowProbes: true }) }
 }
@@ -74,11 +76,15 @@ export function assumedProgramsFrom(facts: readonly ProgramFact[]): readonly Ass
   return callsAmong(facts).reduce(withListener, [...byProgram.values()].flatMap(versionsFrom))
 }
 
-/** The running containers have started already, so a start-up time applies to those that start during the run. */
+/**
+ * Returns the state with these facts in effect. The running containers have started already, so a start-up time applies
+ * only to those that start during the run.
+ */
 export function withProgramFacts(initial: InitialState, facts: readonly ProgramFact[]): InitialState {
   if (facts.length === 0) return initial
   const images = { ...initial.images, assumed: assumedProgramsFrom(facts) }
   const world = act(initial.world, { type: 'images/configured', settings: images })
-  // An overload that rests on the assumed cost of a request is the very thing that such a run looks for.
+  // `capacityGuesses` would excuse an overload that rests on a guessed cost of a request. It is cleared, because such
+  // an overload is the very thing that this run looks for.
   return { ...initial, world, images, capacityGuesses: undefined }
 }

@@ -19,12 +19,12 @@ import { crowdedRunsOf, runsBesideOldPodsOf } from '../verdicts/evidence/placeme
 import { startOrdersOf } from './start-orders.ts'
 import { withProgramFacts } from './start-with.ts'
 
-/** The programs of one deployed cluster. */
+/** What is needed to run Checks in one deployed cluster with other facts about its programs. */
 export interface Programs {
   readonly seed: number
-  /** See `unknownFactsOf`. */
+  /** All the ways in which the programs may differ from their stand-ins (`unknown-facts.ts`). */
   readonly unknownFacts: readonly ProgramFact[]
-  /** See `probeFactsOf`. */
+  /** The facts for servers whose probes call other workloads, as a health check that asks the database does. */
   readonly probeFacts: () => readonly ProgramFact[]
   /** These programs are so slow that a step or the installation may rightly give up. Only a violated expectation is a failure then. */
   readonly mayStopSteps?: true
@@ -34,6 +34,7 @@ export interface Programs {
   readonly startWith: (facts: readonly ProgramFact[]) => InitialState | undefined
 }
 
+/** A Check that failed, and the facts that were assumed when it did. */
 export interface ProgramFailure {
   readonly check: CheckFile
   readonly facts: readonly ProgramFact[]
@@ -62,9 +63,11 @@ function withOnlyShutdowns(check: CheckFile): CheckFile | undefined {
 const isShutdown = ({ type }: ProgramFact): boolean => type === 'shutdown'
 
 /**
- * The sets of facts that stand for all ordinary programs. A program that goes on after SIGTERM can cover for the slow start of its
- * replacement, so the other facts are tried without that too. To drain lies between exiting at once and going on, so it is tried only
- * when one of those fails.
+ * Splits the facts into the sets to try: first all but those about SIGTERM, and then all. The first set is needed
+ * because a program that goes on after SIGTERM can hide the slow start of its replacement.
+ *
+ * A program that finishes its requests and then exits (`drain`) lies between these two, so it is tried only when one of
+ * them fails.
  */
 export const factSetsOf = (facts: readonly ProgramFact[]): readonly (readonly ProgramFact[])[] =>
   facts.some(isShutdown) ? [facts.filter((fact) => !isShutdown(fact)), facts] : [facts]
@@ -90,7 +93,10 @@ function failureIfCrowded(
   return undefined
 }
 
-/** Makes the run without faults under one seed, and then the runs of the required faults. */
+/**
+ * Searches for a failure with exactly these facts. It makes the run without faults under one seed, and then the runs
+ * with the faults that every search of this Check must try. If all pass, it also tries the Pods on other nodes.
+ */
 function searchWith(programs: Programs, check: CheckFile, facts: readonly ProgramFact[]): ProgramFailure | undefined {
   const initial = programs.startWith(facts)
   if (!initial) return { check, facts, run: undefined }
@@ -110,19 +116,25 @@ function searchWith(programs: Programs, check: CheckFile, facts: readonly Progra
   return failsUnderFaults(failure.run) ? { check: failure.run.check, facts, run: failure.run } : undefined
 }
 
-/** The expectation that the run has violated, unless it is that of a `wait` or a `refused`. */
+/**
+ * Returns the expectation that the run has violated. Undefined if there is none, or if it belongs to a step with `wait`
+ * or `refused`.
+ */
 export function violatedExpectationOf({ run }: ProgramFailure): Expectation | undefined {
   const violated = run?.violation?.monitor.expectation
   return violated && !belongsToStep(violated) ? violated : undefined
 }
 
+/** `violationWithinDeadlines` stops bisecting when the two times are this close. */
 const DEADLINE_PRECISION = seconds(5)
 
 /**
- * Searches for a violation with programs that may be too slow for the steps. If a migration of ten minutes exceeds its Job's deadline, the
- * run shows nothing, but one of two minutes may break the expectation. So this bisects between the times that pass and those that stop.
+ * Searches for a violation with Jobs that may be too slow for the steps. Suppose that a migration of ten minutes
+ * exceeds its Job's deadline. The steps then stop, and the run shows nothing, although a migration of two minutes might
+ * break the expectation. So this bisects between a time at which the run passes and one at which its steps stop.
  *
- * The shortest deadline would limit the time of every Job, so if several Jobs are too slow together, each is also tried alone.
+ * All Jobs get the same time, so the shortest deadline limits them all. If the steps stopped and no violation was
+ * found, each Job is therefore also tried alone.
  */
 function violationWithinDeadlines(
   programs: Programs,
@@ -150,7 +162,10 @@ function violationWithinDeadlines(
   return undefined
 }
 
-/** The first failure of the Check with programs that have these facts. */
+/**
+ * Returns the first failure of the Check with these facts, or with a subset of them that may fail where all together do
+ * not (`factSetsOf` and `startOrdersOf`). Undefined if every run passes.
+ */
 export function findProgramFailure(
   programs: Programs,
   check: CheckFile,
@@ -158,7 +173,8 @@ export function findProgramFailure(
 ): ProgramFailure | undefined {
   const findFailure = programs.mayStopSteps ? violationWithinDeadlines : searchWith
   for (const set of [...factSetsOf(facts), ...startOrdersOf(check, programs.startWith([])!, facts)]) {
-    // The CronJob controller stops a Job without any step or fault.
+    // How a server shuts down matters only if a step or a fault sends it SIGTERM. That does not apply to a Job, which
+    // the CronJob controller stops without any step or fault.
     const isForServers = set.some((fact) => isShutdown(fact) && !fact.program.runsToCompletion)
     const tried = isForServers ? withOnlyShutdowns(check) : check
     const failure = tried && findFailure(programs, tried, set)
@@ -169,7 +185,12 @@ export function findProgramFailure(
 
 type FailedRun = Omit<ProgramFailure, 'facts'>
 
-/** Makes the same run, with the same faults, for other programs. The result has no run if the manifests do not become ready. */
+/**
+ * Makes the same run, with the same faults, for other facts. The result has no run if the manifests do not become
+ * ready. It is undefined if they do, but did not in the original failure, which then has no run to repeat.
+ * @param changedWorkloads The workloads that a fix has changed. A fault on the node of one of their Pods follows that
+ *   Pod to its new node.
+ */
 function repeatRun(
   programs: Programs,
   { check, run: failed, placed }: FailedRun,
@@ -183,7 +204,10 @@ function repeatRun(
   return { check, facts, run, placed }
 }
 
-/** The same run for other programs, if it fails in the same way. Shrinking must not drift to another failure. */
+/**
+ * Repeats the failed run with other facts. Returns the result if it fails at the same step or expectation, or if the
+ * manifests do not become ready. Any other failure is ignored, because shrinking must not drift to it.
+ */
 export function repeatFailure(
   programs: Programs,
   failure: FailedRun,
@@ -193,9 +217,13 @@ export function repeatFailure(
   return !repeated?.run || failureKey(repeated.run) === failureKey(failure.run!) ? repeated : undefined
 }
 
+/** Whether the expectation is the `wait` or the `refused` of a step. Its path in the file then begins with `spec.steps`. */
 export const belongsToStep = ({ path }: Expectation): boolean => path[1] === 'steps'
 
-/** A `wait` or a `refused` is always judged, because the later steps depend on it. */
+/**
+ * Returns the Check with all other expectations marked as already broken, so that a run ignores them. A `wait` or a
+ * `refused` is always judged, because the later steps depend on it.
+ */
 export const judgingOnly = (check: CheckFile, judged: readonly Expectation[]): CheckFile => ({
   ...check,
   alreadyBroken: check.expect.filter((one) => !judged.includes(one) && !belongsToStep(one)),
@@ -214,8 +242,9 @@ export function repeatForFailedExpectation(
 }
 
 /**
- * The same run for other programs, unless it shows that they meet the expectation that failed. A run that ends earlier, at a failed step,
- * does not show that.
+ * Repeats the failed run with other facts, and judges only the expectation that failed. Undefined if the run now
+ * passes. A run that ends earlier, at a failed step, has not shown that the expectation is met, so it is returned as a
+ * failure too.
  */
 export function remainingFailure(
   programs: Programs,

@@ -7,7 +7,8 @@ import { conditionOf, withFewestFacts } from './shrink-facts.ts'
 import { factSetsOf, maySendSigterm, type ProgramFailure, type Programs, remainingFailure } from './trials.ts'
 
 /**
- * Undefined if the failed run passes with every ordinary program.
+ * Repeats the failed run with the fix and with ordinary programs. Returns the condition on which it passes, such as
+ * "only if `web` starts at once". Undefined if it passes with all of them.
  * @param fixed The programs of the cluster with the fix.
  * @param failure The failed run, and the Check whose steps have the fix too.
  */

@@ -10,7 +10,10 @@ import { failureKey } from '../run/failure.ts'
 /** The problems with which a step never takes effect: an earlier command has not ended, or the command is not modelled. */
 const PROBLEMS_THAT_SKIP_STEPS: readonly string[] = ['blocked', 'unmodelled']
 
-/** Adds the reason for each judged expectation that the run leaves undecided, unless it has one. A run that fails is followed up by the search itself. */
+/**
+ * Records in `undecided` why the run leaves an expectation undecided. An earlier reason for the same expectation is
+ * kept. A run that fails adds nothing, because the search itself follows that up.
+ */
 export function addUndecidedIn(run: CheckRun, undecided: Map<Expectation, UndecidedReason>): void {
   if (failureKey(run) !== undefined) return
   const problem = run.problems.find(({ kind }) => PROBLEMS_THAT_SKIP_STEPS.includes(kind))

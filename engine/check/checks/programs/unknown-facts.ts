@@ -1,6 +1,7 @@
 /**
- * Lists the ways in which the programs of a Check may differ from their stand-ins. For a Deployment `web` with a `DATABASE_URL` and no image
- * rule, those are a start of 5s, 2ms for a request, the call to the database, and going on after SIGTERM.
+ * Lists the ways in which the programs of a Check may differ from their stand-ins. For a Deployment `web` with a
+ * `DATABASE_URL` and no image rule, those are a start of 5s, 2ms for a request, the call to the database, and going on
+ * after SIGTERM.
  *
  * The list also has the facts that a rule states, because a step may release a version that the rule does not match. They have no effect
  * where the rule applies (`engine/images/stand-in/assumed-programs.ts`).
@@ -55,6 +56,10 @@ function containersIn({ index, afterSteps }: ProgramSource): readonly OwnedConta
   )
 }
 
+/**
+ * Whether the container runs a stand-in, and not a model of its image or a program that the user has written
+ * (`defined`).
+ */
 function runsUnknownProgram({ pod, container }: OwnedContainer, images: ImageSettings): boolean {
   const standIn = standInFor(images, { spec: pod } as Pod, container)
   return standIn !== undefined && !standIn.rule?.defined
@@ -62,6 +67,10 @@ function runsUnknownProgram({ pod, container }: OwnedContainer, images: ImageSet
 
 const repositoryOf = ({ image = '' }: Container): string => withoutTagAndDigest(image)
 
+/**
+ * Describes the program of one container, including the image rule that a report would tell the user to write or
+ * extend.
+ */
 function programOf(
   { workload, pod, container }: OwnedContainer,
   all: readonly OwnedContainer[],
@@ -70,8 +79,11 @@ function programOf(
   const ruleIn = (given: readonly ImageRule[]) => ruleOfImage(given, container.image ?? '', container.name)
   const versions = all.filter((other) => other.workload === workload && other.container.name === container.name)
   const rule = ruleIn(rules)
+  // A step may release another image in this container. The user's rule counts only if it applies to all of those
+  // images.
   const coversVersions = versions.every((one) => ruleOfImage(rules, one.container.image ?? '', container.name) === rule)
   const match = repositoryOf(container)
+  // If a container with another name runs the same image, a new rule must name this container too.
   const sharesImage = all.some(({ container: other }) => repositoryOf(other) === match && other.name !== container.name)
   const owner = shortNameOf(workload)
   const isInit = pod.initContainers?.includes(container) === true
@@ -113,8 +125,9 @@ function unknownFactsOf(source: ProgramSource): readonly ProgramFact[] {
 }
 
 /**
- * The facts of servers whose probes make their calls, as a health check that asks the database does. Such a probe can also stop a bad
- * release, so these facts are tried apart from the others. Empty if no server has both a call and a probe that sends a request.
+ * Returns the facts for servers whose probes call other workloads, as a health check that asks the database does,
+ * together with the slow starts. Such a probe can also stop a bad release, and so hide a failure, which is why these
+ * facts are tried apart from the others. Empty if no server has both a call and a probe that sends a request.
  */
 function probeFactsOf(source: ProgramSource, unknownFacts: readonly ProgramFact[]): readonly ProgramFact[] {
   const servers = unique(unknownFacts.map(({ program }) => program)).filter(({ runsToCompletion }) => !runsToCompletion)

@@ -1,4 +1,7 @@
-/** The sets of facts that the search of programs tries one after the other, and the expectations for which each is worth its runs. */
+/**
+ * Lists the sets of facts about programs, such as slow starts or long Jobs, that `dependences.ts` tries one after the
+ * other. Each set costs further runs, so it is tried only for the expectations that it could break.
+ */
 import type { ProgramFact } from '../../model/runs/ordinary-program.ts'
 import type { Expectation } from '../file/check-file.ts'
 import { dependsOnStartedPods, observesRequests } from '../run/unknown-effects.ts'
@@ -6,6 +9,7 @@ import { limitsCount, longJobFactsOf, longMigrationFactsOf, ordersPodsAfterJob }
 import type { Programs } from './trials.ts'
 
 export interface Variation extends Pick<Programs, 'mayStopSteps'> {
+  /** Whether the facts of this variation could break the expectation. */
   readonly concerns: (expectation: Expectation) => boolean
   /** @param concerned The expectations that it concerns, and that no earlier variation has broken. There is at least one. */
   readonly factsOf: (programs: Programs, concerned: readonly Expectation[]) => readonly ProgramFact[]

@@ -37,21 +37,25 @@ export function recordStepStart(run: CheckRun, { name }: Step): void {
   if (name !== undefined) run.stepStarts = new Map(run.stepStarts).set(name, snapshotOf(run))
 }
 
-/** Call it when a command, a change of rate or the fault of a step has ended. The cluster reacts to that too. */
+/**
+ * Starts the period of reaction again. Call it when a command, a change of rate or the fault of a step has ended,
+ * because the cluster reacts to that too.
+ */
 export function restartReaction(run: CheckRun): void {
   const { world, statesBefore } = run
   const reaction = awaitsSlowEffects(run) ? reactionTo(world) : reactionUntil(world.now + REACTION_TIME)
   run.disturbance = { reaction, statesBefore }
 }
 
-/** Call it just before a step or a fault changes the cluster. */
+/** Keeps the present state, and starts a period of reaction. Call it just before a step or a fault changes the cluster. */
 export function beginDisturbance(run: CheckRun): void {
   const snapshot = snapshotOf(run)
   for (const monitor of run.monitors) {
     const { provisional, isReached, hasBeenFalse } = monitor
     if (!provisional || !isReached) continue
-    // A condition that was false and then became true has earned its truth. For any other, the state before this
-    // disturbance is kept, to tell later which disturbance made it false.
+    // This expectation is met, but perhaps only by a state that is left over from before an earlier disturbance. If its
+    // condition was false and then became true, it is now met for good. Otherwise, the state before this disturbance is
+    // kept, to tell later which disturbance made the condition false.
     monitor.provisional = hasBeenFalse
       ? undefined
       : { undisturbed: withMeasuredPeriod(snapshot, monitor), ...provisional }
@@ -64,8 +68,8 @@ const generationsIn = (world: World): readonly (number | undefined)[] =>
   allWorkloads({ world }).map(({ metadata }) => metadata.generation)
 
 /**
- * Whether a background script has changed a workload since the reaction was last extended. The cluster would then never
- * finish.
+ * Whether a background script has changed a workload since the reaction was last extended. The reaction is not extended
+ * again in that case, because such a script would keep it going for ever.
  */
 const hasNewBackgroundWork = ({ extendedIn }: Disturbance, world: World): boolean =>
   extendedIn !== undefined &&
@@ -91,7 +95,12 @@ export function followReactions(run: CheckRun, world: World, time: Millis): void
   for (const monitor of run.monitors) monitor.provisional = stillPendingAt(run, monitor.provisional, world, time)
 }
 
-/** The reactions whose rest could still change a verdict. With a `duration`, an invariant is not judged through slow effects. */
+/**
+ * Returns the reactions that the run must wait for, because they could still change a verdict. One is awaited for each
+ * expectation that is only provisionally met. The latest is also awaited for an invariant, unless the run has a
+ * generated fault or the Check sets its own `duration`.
+ * @param hasInvariant Some expectation is judged for as long as the run lasts, as an `always` is.
+ */
 export function awaitedReactionsOf(run: CheckRun, hasInvariant: boolean): readonly Reaction[] {
   const awaited = run.monitors.flatMap(
     ({ provisional, isReached, isAbandoned }) => (isReached && !isAbandoned && provisional) || [],

@@ -52,13 +52,13 @@ export interface Provisional extends Disturbance {
   readonly undisturbed?: Snapshot
   /** Set if only some operands of an `&&` were true before, and the step itself made the others true. */
   readonly parts?: { readonly old: readonly Expectation[]; readonly added: readonly Expectation[] }
-  /** Until then, it rests on a status that is about to be rewritten. */
+  /** Set if the condition reads a status that a controller is about to rewrite. That will have happened by this time. */
   readonly outdatedUntil?: Millis | undefined
 }
 
 /**
- * Whether the condition reads a status that its controller has not yet updated to the latest spec, and does not allow
- * for that.
+ * Whether the condition reads a status that its controller has not yet updated to the latest spec. A condition with
+ * `rolledOut()` or `observedGeneration` does not count, because it tests for that itself.
  */
 function readsOutdatedStatus({ source, readsStatus }: CelCondition, snapshot: Snapshot): boolean {
   const nodes = 'root' in source ? allNodes(source.root) : []
@@ -83,7 +83,7 @@ function partsOf(expectation: WithCondition): readonly Expectation[] {
 
 /**
  * Whether the expectation says itself for how long its condition must outlast the step, as in "the Pods run for another
- * 15 seconds".
+ * 15 seconds". That takes an explicit `for` which is at least `REACTION_TIME`, or longer than `within`.
  */
 const statesItsOwnLength = (expectation: Expectation): boolean =>
   'for' in expectation &&
@@ -106,7 +106,8 @@ export function provisionalFor(
   disturbance: Disturbance,
   now: Snapshot,
 ): Provisional | undefined {
-  // The pauses of a back-off grow longer than any `for`.
+  // A `converges` is always distrusted. A cluster may seem quiet only because it is in a back-off, whose pauses grow
+  // longer than any `for`.
   if (expectation.is === 'converges') return disturbance
   if (statesItsOwnLength(expectation)) return undefined
   if (expectation.is !== 'eventually' && expectation.is !== 'sometimes' && expectation.is !== 'when') return undefined
@@ -137,7 +138,10 @@ function stillSatisfies(expectation: Expectation, start: Snapshot): (world: Worl
   return (world) => satisfiedItemsIn(expectation, continuedTo(start, world)).length >= Math.max(satisfied, 1)
 }
 
-/** Undefined if a cluster that is left alone satisfies the expectation throughout the reaction. */
+/**
+ * Runs a copy of the cluster on from `start`, without further steps or faults, and returns the first state that does
+ * not satisfy the expectation. Undefined if it stays satisfied throughout the reaction.
+ */
 const firstUnsatisfyingState = (expectation: Expectation, start: Snapshot, reaction: Reaction): World | undefined =>
   firstStateWithout(start.world, reaction, stillSatisfies(expectation, start))
 

@@ -15,7 +15,10 @@ import { workloadOfObject, workloadOfPod } from './pod-workload.ts'
 import { possibleCalleesOf } from './possible-callees.ts'
 import { relatedTo } from './related-objects.ts'
 
-/** The Pods that its conditions name, and those that serve requests if it measures traffic. */
+/**
+ * Returns the Pods that belong to the objects which the conditions name. If the expectation measures traffic, it adds
+ * the Pods of the workloads that serve requests in the given world.
+ */
 export function podsInvolvedIn(expectation: Expectation, initial: Snapshot, { traffic }: World): readonly Pod[] {
   const pods = allPods(initial.world)
   const involved = conditionsOf(expectation).flatMap((condition) => condition.involvedObjects(initial))
@@ -34,7 +37,10 @@ export function podsOfWorkloadsIn(expectation: Expectation, state: Snapshot, fin
   return activePodsOf(world).filter((pod) => workloads.has(workloadOfPod(world, pod)))
 }
 
-/** The titles of the workloads that the expectations are about, and of those which these call, directly or not. `final` is the end of a run. */
+/**
+ * Returns the workloads that the expectations are about, and those which these may call, directly or not. Each is given
+ * by its title, such as `Deployment shop/web`. `final` is the end of a run.
+ */
 export function workloadsBehind(
   expectations: readonly Expectation[],
   state: Snapshot,

@@ -1,9 +1,11 @@
 /**
- * Notices when requests are served only by Pods that are about to stop. Suppose that the only Pod of `web` is evicted, and sleeps for eight
- * seconds in its preStop hook. kube-proxy still uses it, and no request fails if its replacement is ready by then. But that depends on how
- * long a node needs to pull and start the image, and a real one can need far longer than the few seconds of an ordinary program.
+ * Notices when requests are served only by Pods that are about to stop. Suppose that the only Pod of `web` is evicted,
+ * and sleeps for eight seconds in its preStop hook. kube-proxy still uses it, and no request fails if its replacement
+ * is ready by then. But that depends on how long a node needs to pull and start the image, and a real one can need far
+ * longer than the few seconds that kubefold assumes.
  *
- * Only a run with assumed programs looks for this, so it makes a verdict conditional, and never undecided.
+ * Only the further runs that assume a start-up time (`checks/programs/`) look for this. So the verdict becomes "held
+ * only if a new Pod of web is ready before the last one stops", and never `undecided`.
  */
 import type { EndpointSlice, Pod } from '../../../api/types.generated.ts'
 import { hopsOf } from '../../../cluster/traffic/graph/call-graph.ts'
@@ -25,7 +27,7 @@ function lastPodsIn({ endpoints }: EndpointSlice): readonly (string | undefined)
   return all.filter(({ conditions }) => conditions?.serving).map(({ targetRef }) => targetRef?.uid)
 }
 
-/** The run assumes a start for one of its containers, and no rule of the user overrides that. */
+/** Whether a container of the Pod has a start-up time that this run assumes, and that no image rule states. */
 const hasUnstatedStart = ({ images }: CheckRun, workload: string, { spec }: Pod): boolean =>
   spec.containers.some(
     (container) =>
@@ -53,7 +55,10 @@ function dependsOnPod({ world, check }: CheckRun, expectation: Expectation, pod:
   )
 }
 
-/** Called after each fact. It looks at the EndpointSlices that the fact has changed. */
+/**
+ * Marks an expectation as unconfirmed if its requests now reach a terminating Pod that has no ready replacement. It is
+ * called after each fact, and looks only at the EndpointSlices that the fact has changed.
+ */
 export function observeLastPods(run: CheckRun, before: World): void {
   const { world, images, monitors } = run
   const { revision } = before.server.store

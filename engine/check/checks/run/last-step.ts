@@ -1,11 +1,16 @@
 /**
- * Decides how long a run must be judged, whatever its `duration`, so that no expectation holds only because the run
- * ended with a step.
+ * Decides how long a run must go on after its steps, even if its `duration` is over. Suppose that the last step deletes
+ * a Pod. If the run ended there, `always: ready` would hold only because nobody saw the effect.
  *
- * If an expectation has no deadline of its own, a run is judged for `CHECK_DEFAULTS.afterSteps` after the last step,
- * and for `REACTION_TIME` after the end of the last command. With `traffic`, the first of these periods starts only
- * when the faults and the changes of rate in the steps have ended. Without a `duration`, a run also lasts until the
- * longest window of a measurement is full.
+ * If the Check has an expectation that is judged in every state, the run lasts until the latest of these times:
+ *
+ * - two minutes (`CHECK_DEFAULTS.afterSteps`) after the last step. With `traffic`, they count from when the faults and
+ *   the changes of rate in the steps have ended (`lastStepEndOf`);
+ * - one minute (`REACTION_TIME`) after the last command has ended.
+ *
+ * Any run also waits for the reactions of the cluster that could still change a verdict (`disturbances.ts`). The
+ * planned length of a run, which includes the windows of its measurements, comes from `durationOf` in
+ * `file/check-file.ts`.
  */
 import { REACTION_TIME } from '../../../search/reaction.ts'
 import type { Millis } from '../../../std/time.ts'
@@ -15,17 +20,23 @@ import type { CheckRun } from './check-run.ts'
 import { awaitedReactionsOf } from './disturbances.ts'
 
 /**
- * Whether the expectation is judged for as long as the run lasts. The other two have a deadline, for which the run
- * waits anyway.
+ * Whether the expectation is judged for as long as the run lasts. An `eventually` and a `converges` have a deadline
+ * instead, for which the run waits anyway.
  */
 const judgesEveryState = ({ is }: Expectation): boolean => is !== 'eventually' && is !== 'converges'
 
-/** The time of the world by which the generated faults have had their effect. */
+/**
+ * The simulated time by which the generated faults have had their effect: `REACTION_TIME` after the start of the last
+ * one. `waitingTime` is the time by which `wait` steps have delayed the run.
+ */
 export const effectOfFaultsEnd = ({ initial, waitingTime, injected }: CheckRun): Millis =>
   initial.world.now +
   Math.max(0, ...injected.map((step) => ('fault' in step ? waitingTime + step.at + REACTION_TIME : 0)))
 
-/** The time of the world by which the steps have had their effect. A generated fault may change that effect. */
+/**
+ * The simulated time by which the steps have had their effect. It is the start of the run if there is nothing to wait
+ * for. It also applies to runs with a generated fault, which may change that effect.
+ */
 function effectOfStepsEnd({ check, initial, waitingTime, lastCommandEnd }: CheckRun): Millis {
   const start = initial.world.now
   if (check.steps.length === 0 || !check.expect.some(judgesEveryState)) return start
@@ -33,7 +44,7 @@ function effectOfStepsEnd({ check, initial, waitingTime, lastCommandEnd }: Check
   return lastCommandEnd === undefined ? afterSteps : Math.max(afterSteps, lastCommandEnd + REACTION_TIME)
 }
 
-/** The time of the world until which the run must be judged, as far as is known now. */
+/** The simulated time until which the run must be judged, as far as is known now. It can move later as the run goes on. */
 export function judgedUntil(run: CheckRun): Millis {
   const reactions = awaitedReactionsOf(run, run.check.expect.some(judgesEveryState))
   return Math.max(effectOfStepsEnd(run), ...reactions.map(({ until }) => until))

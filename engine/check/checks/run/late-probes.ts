@@ -43,6 +43,10 @@ function pendingProbeOf(pod: Pod, status: ContainerStatus, probe: Probe | undefi
   return killTime > now ? [{ pod, status, startsAt, killTime }] : []
 }
 
+/**
+ * Lists the probes in the application's running containers that could still kill them by failing from their first run
+ * on.
+ */
 export const pendingProbesIn = (world: World): readonly PendingProbe[] =>
   activePodsOf(world)
     .filter((pod) => isApplicationPod(pod) && !isDeleting(pod))
@@ -65,6 +69,9 @@ export function wasKilledIn(world: World, { pod, status }: PendingProbe): boolea
   )
 }
 
-/** An `eventually`, a `stable` or a `sometimes` is settled by its own deadline, so a later restart cannot break it. */
+/**
+ * Whether a restart long after the steps could break the expectation. An `eventually`, a `stable` or a `sometimes` is
+ * settled by its own deadline, so a later restart cannot break it.
+ */
 export const dependsOnLateProbes = (expectation: Expectation): boolean =>
   ['always', 'never', 'when', 'steady'].includes(expectation.is) && dependsOnRunningPods(expectation)

@@ -45,7 +45,8 @@ function moveOf({ world, initial, check }: CheckRun, pod: Pod, claim: string): M
   if (!from || nodeLabelsOf(world, pod.spec.nodeName!)[label] === from) return undefined
   const nodesThere = (state: World): readonly string[] =>
     workerNodes(state).filter((node) => nodeLabelsOf(state, node)[label] === from)
-  // With a real disk, the scheduler would have chosen such a node.
+  // If a node in the volume's zone could still take the Pod, a real disk would have done no harm: the scheduler would
+  // have chosen that node.
   if (nodesThere(world).some((node) => acceptsPod(world, node, pod))) return undefined
   // If kubefold chose the nodes, each may be alone in its zone. A real zone has other nodes, unless the Check takes the whole zone away.
   const isAloneInAssumedZone = initial.hasInferredNodes && nodesThere(initial.world).length === 1
@@ -53,7 +54,10 @@ function moveOf({ world, initial, check }: CheckRun, pod: Pod, claim: string): M
   return { type: 'moved-volume', claim, scope, from }
 }
 
-/** Called after each fact. It looks at the Pods that the fact has bound to a node. */
+/**
+ * Records each workload whose volume has made such a move. It is called after each fact, and looks only at the Pods
+ * that the fact has bound to a node.
+ */
 export function observeMovedVolumes(run: CheckRun, previous: World): void {
   const { world, initial } = run
   const { revision } = previous.server.store
@@ -66,7 +70,10 @@ export function observeMovedVolumes(run: CheckRun, previous: World): void {
   }
 }
 
-/** Called at the end of a run without a violation. A violation needs no doubt, because a real disk would only make it worse. */
+/**
+ * Marks the expectations about those workloads as unconfirmed. It is called at the end of a run without a violation. A
+ * violation stands as it is, because a real disk would only make it worse.
+ */
 export function reportMovedVolumes(run: CheckRun): void {
   if (!run.movedVolumes) return
   for (const monitor of run.monitors) {

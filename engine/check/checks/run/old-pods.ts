@@ -25,13 +25,19 @@ const DEFAULT_PROGRESS_DEADLINE_SECONDS = 600
 /** The kubelet reports the end of a Pod a little after its grace period. */
 const KILL_TIME: Millis = seconds(5)
 
-/** A Pod that outlives its grace period is stuck, on a lost node or behind a finalizer, and waiting changes nothing about that. */
+/**
+ * Whether the Pod is terminating and still within its grace period. One that outlives that period is stuck, on a lost
+ * node or behind a finalizer, and waiting changes nothing about that. The Pods of Jobs do not count.
+ */
 function isStopping(pod: Pod, now: Millis): boolean {
   if (!isDeleting(pod) || isPodTerminal(pod) || controllerOf(pod)?.kind === 'Job') return false
   return now <= instantOf(pod.metadata.deletionTimestamp!)! + KILL_TIME
 }
 
-/** A rollout that has created no Pod for as long as its progress deadline is stuck. */
+/**
+ * Whether the workload is in a rollout that will still stop old Pods. A rollout is taken to be stuck if it has created
+ * no Pod for as long as its progress deadline.
+ */
 function isProgressing(world: World, workload: KubeObject): boolean {
   const { spec, status } = workload as Deployment
   const { updatedReplicas = 0, replicas = 0 } = status ?? {}
@@ -46,8 +52,9 @@ function isProgressing(world: World, workload: KubeObject): boolean {
 }
 
 /**
- * The title of a workload whose old Pods have still to stop in this state of the run. A run with generated faults waits only for
- * long grace periods, because the search makes time for the usual effects of a fault itself.
+ * Returns a workload, such as `Deployment shop/web`, that has a terminating Pod or an unfinished rollout in this state.
+ * In a run with generated faults, only Pods with a long grace period count, because the search itself makes time for
+ * the usual effects of a fault.
  */
 export function workloadWithOldPods({ injected }: CheckRun, world: World): string | undefined {
   const isSearching = injected.length > 0
@@ -67,7 +74,11 @@ export const countsAllFailures = (expectation: Expectation): expectation is Wait
   expectation.appliesFrom === START_POINTS.end &&
   /\bfailedRequests\(/.test(expectation.text)
 
-/** With a `duration`, the Check says itself for how long the API objects are judged. No `duration` makes a lost request harmless. */
+/**
+ * Whether the run must wait for old Pods before this expectation can hold. If the Check has a `duration`, that says for
+ * how long the API objects are judged, so only expectations about requests wait. No `duration` makes a lost request
+ * harmless.
+ */
 export function dependsOnOldPods({ duration }: CheckFile, expectation: Expectation): boolean {
   if (expectation.is === 'eventually') return countsAllFailures(expectation)
   if (expectation.is === 'sometimes') return false

@@ -19,7 +19,10 @@ export interface PerformedStep {
   readonly calls: readonly ClientCall[]
 }
 
-/** The steps that the search generates are left out. */
+/**
+ * Notes that a step of the Check begins. A step that the search has generated has no `path` in the file, and is left
+ * out.
+ */
 export function recordPerformedStep(run: CheckRun, step: Step): void {
   if (step.path) run.performed = [...run.performed, { step, before: run.world, writes: [], calls: [] }]
 }
@@ -29,7 +32,10 @@ function updateLastCommand(run: CheckRun, update: (command: PerformedStep) => Pe
   if (index >= 0) run.performed = run.performed.with(index, update(run.performed[index]!))
 }
 
-/** Takes a fact of the terminal, which led from `before` to the state of the run. Only runs without generated faults are read. */
+/**
+ * Adds the writes since `before` to the record of the latest command. It is called after each fact of the terminal. A
+ * run with generated faults records none, because no verdict reads them there.
+ */
 export function recordWrites(run: CheckRun, before: World): void {
   if (run.injected.length > 0) return
   const writes = objectChangesSince(run.world.server.store, before.server.store.revision) ?? []

@@ -28,7 +28,10 @@ function addressFieldsOf(container: Container): unknown {
   return [command, args, env.map(({ value }) => value), lifecycle, readinessProbe, livenessProbe, startupProbe]
 }
 
-/** The calls that the run assumes for the Pod, which come from `programs/calls/`. An Ingress may name one in its `auth-url`, for example. */
+/**
+ * The calls that the run assumes for the Pod, which come from `programs/calls/`. An Ingress may name one in its
+ * `auth-url`, for example.
+ */
 function assumedCallsOf({ world }: Snapshot, pod: Pod): readonly string[] {
   const images = imageSettingsOf(world) ?? {}
   const programs = allContainers(pod).flatMap((container) => assumedProgramOf(images, workloadOf(pod), container) ?? [])

@@ -43,8 +43,8 @@ const hasFailed = ({ state, lastState }: ContainerStatus): boolean =>
   Boolean((state?.terminated ?? lastState?.terminated)?.exitCode)
 
 /**
- * Tells whether a container has failed or may be stuck. A running one may be stuck if it is not ready or is meant to end, as when the script
- * of an init container or a Job retries the missing command for ever.
+ * Tells whether a container has failed or may be stuck. A running one may be stuck if it is not ready or is meant to
+ * end, as when the script of an init container or a Job retries the missing command for ever.
  */
 function isInTrouble(pod: Pod, status: ContainerStatus): boolean {
   const mustEnd = pod.spec.restartPolicy !== 'Always'
@@ -59,6 +59,7 @@ function gapInMainProcess(world: World, pod: Pod): ProgramGap | undefined {
   const raised = allContainerStatuses(pod)
     .filter((status) => isInTrouble(pod, status))
     .flatMap(({ name }) => {
+      // Only the notices that come with the log are needed, so none of its lines are requested.
       const log = readContainerLog(machine, uid, name, { tailLines: 0 })
       return ('text' in log && log.notices) || []
     })
@@ -77,8 +78,8 @@ const programOf = ({ missingProgram, text }: Notice): string =>
   baseName(missingProgram ?? /^([^\s:]+):/.exec(text)?.[1] ?? /"([^\s"]+)/.exec(text)?.[1] ?? '')
 
 /**
- * Finds a command that is not modelled in the probes and lifecycle hooks of a Pod. A node does not record which Pod such a refusal came from,
- * so it is matched by the name of the program.
+ * Finds a command that is not modelled in the probes and lifecycle hooks of a Pod. A node does not record which Pod
+ * such a refusal came from, so it is matched by the name of the program.
  */
 function gapInProbeOrHook(world: World, pod: Pod, refusals: readonly Notice[]): ProgramGap | undefined {
   const commands = allContainers(pod).flatMap(probeAndHookCommandsOf)
@@ -102,8 +103,13 @@ export function observeProgramGaps(run: CheckRun, before: World): void {
   }
 }
 
+/**
+ * Lists all gaps of the run: those that were recorded earlier, those of the containers now, and those of probes and
+ * hooks.
+ */
 function programGapsIn({ world, initial, programGaps = [] }: CheckRun): readonly ProgramGap[] {
-  // Where every plausible image runs, a probe or a hook that kubefold cannot run succeeds.
+  // Some clusters, such as the preset `laptop`, run any image that may exist (`unknownImages: 'plausible'`). There, a
+  // probe or a hook that kubefold cannot run succeeds, so its refusal cannot have caused a failure.
   const refusals = sortedValues(world.machines).flatMap((machine) =>
     runsPlausibleImages(machine) ? [] : (machine.notices ?? []).filter(isRefusal),
   )
@@ -113,12 +119,16 @@ function programGapsIn({ world, initial, programGaps = [] }: CheckRun): readonly
   return [...programGaps, ...allPods(world).flatMap((pod) => gapInMainProcess(world, pod) ?? []), ...inProbesAndHooks]
 }
 
+/** The Jobs and the CronJobs that the expectation is about. */
 export const jobsBehind = (expectation: Expectation, state: Snapshot): readonly KubeObject[] => [
   ...jobsSeenBy(expectation, state),
   ...cronJobsSeenBy(expectation, state),
 ]
 
-/** The titles of the workloads whose objects the expectation reads, and of those which these call. */
+/**
+ * Returns the workloads whose objects the expectation reads, and those which these may call. Each is given by its
+ * title, such as `Deployment shop/web`.
+ */
 export function workloadsConcerning(
   run: Pick<CheckRun, 'initial'>,
   expectation: Expectation,
@@ -139,12 +149,16 @@ export function workloadsConcerning(
 export function programGapBehind(run: CheckRun, expectation: Expectation, state: Snapshot): ProgramGap | undefined {
   if (!dependsOnRunningPods(expectation) && expectation.is !== 'converges') return undefined
   const gaps = programGapsIn(run)
+  // A `converges` is about the whole cluster, so any gap may be the cause, and the first is reported.
   if (gaps.length === 0 || expectation.is === 'converges') return gaps[0]
   const concerned = workloadsConcerning(run, expectation, state)
   return gaps.find(({ workload }) => concerned.has(workload))
 }
 
-/** Matches the commands that wait for objects that the script does not name. */
+/**
+ * Matches the commands that wait for objects which the script does not name: any use of `helm`, and a `kubectl wait` or
+ * `kubectl rollout status` that selects them by label, by file or with `--all`.
+ */
 const WAITS_FOR_UNNAMED_OBJECTS = /\bhelm\b|\b(?:wait|rollout status)\b.*\s(?:-l|-f|--selector|--all|--filename)/
 
 /** Finds the gap that may have made a script fail, such as one that runs `kubectl wait` for a Job. */
@@ -155,7 +169,7 @@ export function programGapBehindScript(run: CheckRun, script: string): ProgramGa
   )
 }
 
-/** It reads the status of Jobs, or counts their Pods. */
+/** Whether the expectation reads the status of Jobs, or counts Pods, which may be those of Jobs. */
 const readsProgressOfJobs = (expectation: Expectation): boolean =>
   conditionsOf(expectation).some((one) =>
     listsKind(one, 'Job') ? one.readsStatus : one.readsCounts && listsKind(one, 'Pod'),

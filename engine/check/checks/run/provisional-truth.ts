@@ -1,9 +1,13 @@
 /**
- * Updates the monitor of an expectation whose condition is only provisionally true. `freshness.ts` explains that term
- * with an example, and has the rules. `triggeredItems` applies them to a `when`, and `losesEvidence` to an expectation
- * that has been met already.
+ * Updates the monitor of an expectation whose condition is only provisionally true. That means that it may be true only
+ * because the cluster has not yet reacted to a step or a fault, as when the Pods of a crashed node still count as
+ * Ready. If that reaction then makes it false, that is a relapse.
  *
- * An item is one object of a `forEach`, and is known by its title. A condition without `forEach` has a single item.
+ * `freshness.ts` has the rules. `triggeredItems` applies them to a `when`, and `losesEvidence` to an expectation that
+ * has been met already.
+ *
+ * An item is one object of a `forEach`, and is known by its title, such as `Pod web-1`. A condition without `forEach`
+ * has a single item.
  */
 
 import type { ConditionValue } from '../../../conditions/evaluate.ts'

@@ -39,6 +39,7 @@ export function deniedAccessOf({ requests }: ClientCall, world: World): readonly
     .filter(isRefusal)
     .map(parsedRequest)
     .flatMap(({ verb, resource, group, namespace, name, impersonated }) => {
+      // Put the API group after the resource: `deployments/scale` becomes `deployments.apps/scale`.
       const target = group ? resource.replace(/^[^/]+/, `$&.${group}`) : resource
       const access = accessOf([`user:${impersonated}`, verb, target, new Map(Object.entries({ namespace, name }))])
       return isAccessMistake(access) || isAuthorized(world, access) ? [] : access
@@ -89,6 +90,7 @@ function unknownSubjectOf({ argv, requests }: ClientCall, world: World): Unrelat
     if (suggestion) return { type: 'unknown-name', kind: 'group', name, suggestion }
   }
   if (boundNames('User').includes(user) || groups.length > 0) return undefined
+  // The user may have written `--as=deployer` for the ServiceAccount of that name, which needs its full name.
   const namesake = subjects.find(({ kind, name }) => kind === 'ServiceAccount' && name === user)
   const suggestion = namesake
     ? `system:serviceaccount:${namesake.namespace}:${user}`
@@ -117,7 +119,7 @@ function unknownTargetOf(access: AccessQuery, { argv }: ClientCall, world: World
     : undefined
 }
 
-/** What the commands that first read their object go on to request. */
+/** Some kubectl commands first read their object. Each row lists such commands, and the request that they send next. */
 const REQUESTS_AFTER_READ: readonly (readonly [commands: string, request: Partial<AccessQuery>])[] = [
   ['apply annotate label patch set restart undo pause cordon drain taint', { verb: 'patch' }],
   ['replace', { verb: 'update' }],
@@ -150,6 +152,10 @@ function unsentRequestOf(read: AccessQuery, { argv }: ClientCall, world: World):
   )
 }
 
+/**
+ * Returns the first sign that a command of the step was refused for the wrong reason: a misspelt user, group, namespace
+ * or object, or a refused read before an allowed request. Undefined if there is none.
+ */
 export const unrelatedRefusalIn = ({ calls }: ScriptLog, world: World): UnrelatedRefusal | undefined =>
   calls.flatMap(
     (call) =>

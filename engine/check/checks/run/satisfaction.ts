@@ -11,9 +11,11 @@ export const requiredConditionOf = (expectation: StateExpectation): CelCondition
   expectation.is === 'when' ? expectation.consequence : expectation.condition
 
 /**
- * A condition that cannot be evaluated satisfies no expectation. A connection may succeed with only some endpoints of a
- * Service: `mustHold` says that the condition is true whichever endpoint is chosen, and `mayHold` that it is true for
- * some choice.
+ * Whether this value of the condition is the one that the expectation wants: false for a `never`, and true for the
+ * others. A condition that cannot be evaluated satisfies no expectation.
+ *
+ * The value has two parts, because a connection may succeed with only some endpoints of a Service. `mustHold` says that
+ * the condition is true whichever endpoint is chosen, and `mayHold` that it is true for some choice.
  */
 export function isSatisfied({ is }: StateExpectation, { mustHold, mayHold, error }: ConditionValue): boolean {
   if (is === 'never') return !mayHold && error === undefined
@@ -23,7 +25,10 @@ export function isSatisfied({ is }: StateExpectation, { mustHold, mayHold, error
 export const satisfiesExpectation = (expectation: StateExpectation, snapshot: Snapshot): boolean =>
   isSatisfied(expectation, requiredConditionOf(expectation).evaluate(snapshot))
 
-/** The value for each item of a `forEach`, by its title. Any other condition is one item without a title. */
+/**
+ * The value of the condition for each item of its `forEach`, keyed by the item's title, such as `Pod web-1`. A
+ * condition without `forEach` has a single item, whose title is empty.
+ */
 export const valuesByItem = (value: ConditionValue): ReadonlyMap<string, ConditionValue> =>
   value.items ?? new Map([['', value]])
 

@@ -1,6 +1,8 @@
 /**
- * Finds the mistakes in the image rules for images that a step deploys. The paths that such an image is asked for are known only once requests
- * reach it, so this watches the first run. For example, a rule for `web:bad` that lists only `/` would let the bad release answer `/orders` with 200.
+ * Finds the mistakes in the image rules for images that a step deploys. For example, a rule for `web:bad` that lists
+ * only `/` would let the bad release answer `/orders` with 200.
+ *
+ * The paths that such an image is asked for are known only once requests reach it, so this watches the first run.
  */
 import type { World } from '../../../cluster/world.ts'
 import type { MisusedTrafficField } from '../../findings/config/invalid-traffic.ts'
@@ -14,10 +16,11 @@ export interface StepImageMistakes {
   readonly list: () => readonly MisusedTrafficField[]
 }
 
-/** The mistakes that show only in the routes to the new containers. */
+/** Whether the mistake is one that shows only once requests are routed to the new containers. */
 const isAboutPaths = ({ mistake }: MisusedTrafficField): boolean =>
   ['unknown-path', 'call-cycle', 'long-call-chain'].includes(mistake.type)
 
+/** Returns a watcher that collects those mistakes during a run. It stops looking once it has found any. */
 export function watchStepImageMistakes(setup: TrafficSetup): StepImageMistakes {
   const found: MisusedTrafficField[] = []
   let { containers } = setup

@@ -12,6 +12,7 @@ import type { LocateInCheck } from '../file/locate.ts'
 import type { CheckRun } from '../run/check-run.ts'
 import { trafficResultsOf } from './metrics/traffic-measurements.ts'
 
+/** Finds a source of traffic whose real requests may fail by chance, if a single failure would violate the expectation. */
 function chanceInTraffic(
   expectation: Expectation,
   check: CheckFile,
@@ -32,7 +33,10 @@ function chanceInTraffic(
   }
 }
 
-/** @param position That of the expectation in the Check. */
+/**
+ * Returns the luck that a verdict `held` has needed. Undefined if it needed none, or already has a condition.
+ * @param position The index of the expectation in the Check.
+ */
 export function chanceBehindVerdict(
   outcome: Pick<CheckOutcome, 'expectations' | 'traffic'>,
   check: CheckFile,
@@ -53,6 +57,7 @@ export function chanceInRun(run: CheckRun): ChanceDependentVerdict | undefined {
     .find(Boolean)
 }
 
+/** Adds "only if …" to each verdict that has needed luck, and a finding that explains it. */
 export function withLuckyRequests(outcome: CheckOutcome, check: CheckFile, locate: LocateInCheck): CheckOutcome {
   const chances = check.expect.map((_expectation, position) => chanceBehindVerdict(outcome, check, position))
   const findings = chances.flatMap((chance, position) =>

@@ -1,6 +1,6 @@
 /**
- * Lints the objects as the steps of a Check have left them. After `kubectl set env deployment/web DB_URL='$(DB_HOTS)'`, for example, the new
- * Pods have a mistake that no manifest has.
+ * Lints the objects as the steps of a Check have left them. After `kubectl set env deployment/web DB_URL='$(DB_HOTS)'`,
+ * for example, the new Pods have a mistake that no manifest has.
  */
 import { keyFor } from '../../../api/object.ts'
 import { resourceNameOf } from '../../../api/schema-table.ts'

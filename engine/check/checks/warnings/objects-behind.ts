@@ -32,7 +32,7 @@ const selectsAnyOf = (object: KubeObject, pods: readonly Pod[]): boolean =>
       ),
   )
 
-/** Returns their titles. */
+/** Returns the titles of those objects, such as `Deployment shop/web`, which is how a finding names its object. */
 export function objectsBehind(expectation: Expectation, initial: InitialState, afterSteps: World): ReadonlySet<string> {
   const final = { ...initial, world: afterSteps }
   const workloads = workloadsConcerning({ initial }, expectation, final)

@@ -31,8 +31,8 @@ import { dependsOnStartedPods } from '../../run/unknown-effects.ts'
 import { readsOutcomeOfJobs } from './assumed-success.ts'
 
 /**
- * Whether nothing says that the container exits. A rule says so with an `exitCode`, with the user's own program (`defined`), or by describing
- * this container alone as a task, for example by the time that it takes.
+ * Whether nothing says that the container exits. A rule says so with an `exitCode`, with the user's own program
+ * (`defined`), or by describing this container alone as a task, for example by the time that it takes.
  */
 function isExitGuessed(world: World, pod: Pod, container: Container): boolean {
   const standIn = standInOf(imageSettingsOf(world), pod, container)
@@ -47,7 +47,10 @@ const inputsOf = ({ env = [], envFrom = [], volumeMounts = [] }: Container): rea
   ...volumeMounts.map(({ mountPath }) => mountPath),
 ]
 
-/** A variable or a volume that only the task has may tell the program to do something else. */
+/**
+ * Whether a container that should exit (`task`) has the same image and command line as a server. It must also have no
+ * variable or mount that the server lacks, because that may tell the program to do something else.
+ */
 const runsSameProgram = (task: Container, server: Container): boolean =>
   task.image === server.image &&
   jsonEquals([task.command ?? [], task.args ?? []], [server.command ?? [], server.args ?? []]) &&
@@ -60,6 +63,10 @@ function serverWithProgramOf(world: World, task: Container): string | undefined 
   return pod && workloadOfPod(world, pod)
 }
 
+/**
+ * Lists the containers of the Pod that must exit, but probably do not. It examines the init containers, and in a Job
+ * also the main ones.
+ */
 function doubtfulExitsIn(world: World, workload: string, pod: Pod, isJob: boolean): readonly AssumedExit[] {
   const initContainers = initContainersOf(pod).filter((container) => !isSidecar(container))
   const daemons = [...initContainers.filter(runsHelperDaemon), isJob && unstoppedHelperOf(pod.spec)]
@@ -71,13 +78,21 @@ function doubtfulExitsIn(world: World, workload: string, pod: Pod, isJob: boolea
   })
 }
 
-/** The number of Jobs depends on their end only if a CronJob creates them. */
+/**
+ * Returns the Jobs and CronJobs whose end could change the expectation. If it reads their outcome, all of its Jobs and
+ * CronJobs matter. If it only counts Jobs, only its CronJobs do, because the number of other Jobs does not depend on
+ * their end.
+ */
 function jobsWhoseEndMatters(expectation: Expectation, state: Snapshot): readonly KubeObject[] {
   if (readsOutcomeOfJobs(expectation)) return jobsBehind(expectation, state)
   const countsJobs = conditionsOf(expectation).some((one) => one.readsCounts && listsKind(one, 'Job'))
   return countsJobs ? cronJobsSeenBy(expectation, state) : []
 }
 
+/**
+ * Returns the first such container that the expectation depends on. It looks at the expectation's Jobs, and then at the
+ * init containers of the servers that the expectation needs.
+ */
 export function assumedExitOf(run: CheckRun, expectation: Expectation): AssumedExit | undefined {
   const { world } = run
   const state = snapshotOf(run)

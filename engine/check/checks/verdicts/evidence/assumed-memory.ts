@@ -37,7 +37,10 @@ const statesMemory = ({ defined, memoryBytes, request, paths = {} }: ImageRule):
   memoryBytes !== undefined ||
   [request, ...Object.values(paths)].some((cost) => cost?.memoryBytes !== undefined)
 
-/** Undefined if the memory of each of these containers is stated or modelled. */
+/**
+ * Names the first of these containers whose stand-in has no stated memory. Undefined if the memory of each is stated or
+ * modelled.
+ */
 function assumedMemoryIn(world: World, pod: Pod, containers: readonly Container[]): AssumedMemory | undefined {
   const unstated = containers.find((container) => {
     const standIn = standInOf(imageSettingsOf(world), pod, container)
@@ -56,31 +59,39 @@ const memoryReasonsIn = (root: Node): readonly Node[] =>
   allNodes(root).filter((node) => LACK_OF_MEMORY.test(stringLiteral(node) ?? ''))
 
 /**
- * Whether the term requires a lack of memory. `reason == 'OOMKilled'` does if it is expected to be true, and
- * `reason != 'OOMKilled'` if it is expected to be false. A term that has the reason inside a macro, as
- * `pods.filter(p, ...).size() == 1` does, is not known to require it.
+ * Whether a term requires a lack of memory. A term is one operand of the condition's `&&`, `||` and `!`, together with
+ * the value that it should have (`conditions/terms.ts`).
+ *
+ * `reason == 'OOMKilled'` requires it if it should be true, and `reason != 'OOMKilled'` if it should be false. A term
+ * that has the reason inside a macro (a node of the kind `walk`), as `pods.filter(p, ...).size() == 1` does, is not
+ * known to require it.
  */
 const requiresMatch = ({ node, expected }: Term): boolean =>
   isCallOf(node, expected ? '_==_' : '_!=_') &&
   !allNodes(node).some((part) => part.kind === 'walk' && memoryReasonsIn(part).length > 0)
 
 /**
- * Whether the expectation forbids a lack of memory, as "no container is OOMKilled" does. It may instead require one, as
- * a test of a limit does, and if that held, the kill has happened. Every other mention counts as a ban, including one
- * that is in no term, as in the filter of `!pods.filter(p, ...).exists(p, ...)`.
+ * Whether the expectation forbids a lack of memory, as "no container is OOMKilled" does.
+ *
+ * An expectation may instead require one, as the test of a limit does. If that held, the kill has happened, and nothing
+ * was assumed. Every other mention of a reason counts as a ban. That includes one which is in no term, as in the filter
+ * of `!pods.filter(p, ...).exists(p, ...)`.
  */
 function bansLackOfMemory(expectation: StateExpectation): boolean {
   const { source, text } = requiredConditionOf(expectation)
   const expected = expectation.is !== 'never'
+  // A condition that is written as a partial object has no syntax tree, so its text is searched.
   if (!('root' in source)) return !expected && LACK_OF_MEMORY.test(text)
   const terms = termsThroughFiltersOf(source.root, expected)
   const reasonsIn = (chosen: readonly Term[]) => chosen.flatMap(({ node }) => memoryReasonsIn(node))
   const required = reasonsIn(terms.filter(requiresMatch))
-  // The test of a `? :` is a term twice, once for each of its values.
+  // In `a ? b : c`, the test `a` is a term twice, once for each of its values. So one mention can be both required and
+  // banned.
   const banned = reasonsIn(terms.filter((term) => !requiresMatch(term)))
   return memoryReasonsIn(source.root).some((reason) => banned.includes(reason) || !required.includes(reason))
 }
 
+/** If the expectation forbids a lack of memory, names a container that it is about and whose memory nothing states. */
 function assumptionBehindOomBan(expectation: Expectation, state: Snapshot): AssumedMemory | undefined {
   if (expectation.is === 'converges' || expectation.is === 'steady' || expectation.is === 'refused') return undefined
   const { world } = state
@@ -126,6 +137,10 @@ function dependsOnScale(expectation: Expectation, state: Snapshot, atMaximum: re
   return satisfiesExpectation(expectation, state) && !satisfiesExpectation(expectation, scaled)
 }
 
+/**
+ * If the autoscaler measures memory that nothing states, and the expectation would fail with more replicas, names that
+ * workload and its image.
+ */
 function assumptionBehindReplicas(
   expectation: Expectation,
   state: Snapshot,
@@ -150,6 +165,10 @@ function assumptionBehindReplicas(
     : undefined
 }
 
+/**
+ * Returns the workload and the image whose unstated memory the expectation rests on, either because it forbids a lack
+ * of memory, or because it counts replicas that an autoscaler would add. Undefined if there is none.
+ */
 export function assumedMemoryOf(run: CheckRun, expectation: Expectation): AssumedMemory | undefined {
   if (expectation.is === 'sometimes') return undefined
   const state = snapshotOf(run)

@@ -1,4 +1,7 @@
-/** Reads from the record of a step what it has changed, and which nodes and Pods it has hit. For example, `kubectl drain node-1` hits node-1, which it cordons. */
+/**
+ * Reads from the record of a step what it has changed, and which nodes and Pods it has hit. For example,
+ * `kubectl drain node-1` hits node-1, which it cordons.
+ */
 import { keyOf } from '../../../../api/object.ts'
 import type { Pod } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
@@ -23,7 +26,7 @@ export const changesMadeBy = ({ writes }: PerformedStep): readonly LoggedChange[
 /** Whether the write is to a ConfigMap or a Secret. */
 export const isSetting = ({ resource }: LoggedChange): boolean => resource === 'configmaps' || resource === 'secrets'
 
-/** The nodes that a step has given a fault, has closed to Pods, or has logged in to. */
+/** The nodes that a step has given a fault, has cordoned, tainted or deleted, or has logged in to with `ssh`. */
 export function nodesHitBy({ step, before, writes }: PerformedStep): readonly string[] {
   const named = (words: readonly string[]): readonly string[] =>
     remainingNodes(before).filter((node) => words.includes(node))
@@ -45,7 +48,10 @@ export const changesTemplate = ({ before, after }: LoggedChange): boolean =>
 export const changesReplicas = ({ before, after }: LoggedChange): boolean =>
   jsonAtPath(before, 'spec', 'replicas') !== jsonAtPath(after, 'spec', 'replicas')
 
-/** Whether a step rolls out, scales, creates or deletes a workload. */
+/**
+ * Whether a step changes the Pod template or the number of replicas of a workload. Creating or deleting one that has
+ * `replicas` counts too.
+ */
 export const createsPods = ({ writes }: PerformedStep): boolean =>
   writes.some((write) => changesTemplate(write) || changesReplicas(write))
 

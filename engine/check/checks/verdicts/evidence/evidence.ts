@@ -2,15 +2,15 @@
  * Decides whether an expectation that no run violated has really held. For example, "no request fails" is not violated
  * by a release that changes nothing, but it has not been tested either.
  *
- * The runs count as evidence only if they could have come out otherwise. So the evidence must be:
+ * The runs count as evidence for an expectation only if they could have come out otherwise. That takes three things:
  *
- * - fresh: the cluster had reacted to the steps and faults. The monitors see to that during a run (`run/freshness.ts`).
- * - independent: it does not rest on a guess of kubefold's, or on luck.
- * - for the claimed reason: the names in the condition match something, and its situation occurred.
+ * - The cluster had reacted to the steps and faults. The monitors see to that during a run (`run/freshness.ts`).
+ * - The result does not rest on a guess of kubefold's, or on luck.
+ * - The names in the condition match something, and the situation that it describes has occurred.
  *
- * `evidenceFor` asks the other files of this folder in turn. The first that finds a gap makes the verdict inconclusive.
- * If none does, the expectation has held, with remarks on what that does not mean. Checks, the library and the trials
- * of fixes all end here.
+ * `evidenceFor` asks the other files of this folder in turn. The first that finds one of these lacking, which is called
+ * a gap, makes the verdict inconclusive. If none does, the expectation has held, with remarks on what that does not
+ * mean. Checks, the library and the tests of proposed fixes all end here.
  */
 
 import type { NameReference } from '../../../../conditions/name-reference.ts'
@@ -121,7 +121,11 @@ function untestedStepsGapOf(
   return steps && { type: 'untested-steps', steps }
 }
 
-/** Finds an expectation that was true for another reason than the one that it claims. */
+/**
+ * Finds an expectation that was true for another reason than the one that it claims. The runs may not have reached the
+ * state in which it fails, the node autoscaler may have happened to spare a Pod, or a stand-in may have used no memory,
+ * or exited where the real program would not.
+ */
 function otherReasonOf(
   { result }: FinishedSearch,
   expectation: Expectation,
@@ -204,6 +208,7 @@ const statesLoad = ({ check, result: { firstRun } }: FinishedSearch): boolean =>
   check.traffic !== undefined ||
   (firstRun?.performed ?? []).some((performed) => !('run' in performed.step) || changesMadeBy(performed).length > 0)
 
+/** Returns the first gap in the evidence for the expectation, or else the remarks for its verdict `held`. */
 export function evidenceFor(search: FinishedSearch, expectation: Expectation): Evidence {
   const { result, routes } = search
   const unusable = notModelledGap(result.unmodelled.get(expectation)) ?? missingSubjectOf(search, expectation)

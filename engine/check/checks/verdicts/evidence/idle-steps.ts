@@ -1,12 +1,12 @@
 /**
- * Finds a Check whose steps were meant to disturb the application (`step-intent.ts`), and did not reach it (`step-reach.ts`). What held
- * then says nothing about those steps.
+ * Finds idle steps, which were meant to disturb the application (`step-intent.ts`), and did not reach it
+ * (`step-reach.ts`). An expectation that held then says nothing about those steps.
  *
- * For example, the manifests have caught up with the tag in `kubectl set image deployment/web web=shop/web:1.5`. The step releases
- * nothing, so no request can be lost, whatever the Pods do when they stop.
+ * For example, the manifests already have the tag in `kubectl set image deployment/web web=shop/web:1.5`. The step
+ * releases nothing, so no request can be lost, whatever the Pods do when they stop.
  *
- * A step that disrupts another workload by name, such as `kubectl scale deployment/worker --replicas=0`, is not idle. It tests that
- * the application does not depend on that workload.
+ * A step that disrupts another workload by name, such as `kubectl scale deployment/worker --replicas=0`, is not idle.
+ * It tests that the application does not depend on that workload.
  */
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { shortTitle } from '../../../../conditions/functions/objects.ts'
@@ -52,7 +52,10 @@ const stepsThatMissedIn = memoize((run: CheckRun): readonly PerformedStep[] => {
   return performed.some((one) => mayHaveReached(subject, one)) ? [] : meant
 })
 
-/** Whether the steps have disrupted only other workloads, on purpose. A Check that waits for a rollout meant to start one. */
+/**
+ * Whether the steps have disrupted only other workloads, on purpose. That is not assumed if the Check waits for a
+ * rollout, because its steps were then meant to start one.
+ */
 export function testsIsolation(run: CheckRun): boolean {
   const missed = stepsThatMissedIn(run)
   if (missed.length === 0 || run.check.expect.some(awaitsRollout)) return false
@@ -74,7 +77,7 @@ const idleStepIn = memoize((run: CheckRun): IdleStep | undefined => {
 
 /**
  * Whether the expectation needs the idle step in order to be tested. "No request fails" does. A rule about the
- * manifests, a ban on connections, and a condition that had to become true first have their evidence without it.
+ * manifests, a ban on connections, and a condition that had to become true first are tested even without it.
  */
 function restsOnSteps(run: CheckRun, expectation: Expectation, { stepNumber }: IdleStep): boolean {
   const { check, initial } = run

@@ -102,6 +102,7 @@ function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacemen
   const { text, listText = '' } = requiredConditionOf(expectation)
   const readsPlacement = /nodeName|topology\.kubernetes\.io/.test(text + listText)
   if (!readsPlacement) return undefined
+  // Use the placement at the end of the run, or the one at its start if a step may have kept Pods off a node.
   const state = closesNodes(run.check) ? run.initial : { ...snapshotOf(run), stepStarts: undefined }
   const { world } = state
   // A controller such as the descheduler may be what corrects the placement.
@@ -129,8 +130,11 @@ function luckInCondition(run: CheckRun, expectation: Expectation): LuckyPlacemen
 const trialsOf = memoize((run: CheckRun) => tryOtherPlacements(run, false))
 
 /**
- * Returns the placement that would have broken the expectation, if any. `run` has no generated fault. The condition of
- * a `wait` is not examined, because it only describes the situation in which the test goes on.
+ * Returns a placement of the Pods that would have broken the expectation, if any. It evaluates the condition on other
+ * placements, and unless that decides the verdict, it also repeats the run with them. `run` has no generated fault.
+ *
+ * The condition of a `wait` is not evaluated in that way, because it only describes the situation in which the test
+ * goes on.
  */
 export const luckyPlacementOf = (run: CheckRun, expectation: Expectation): LuckyPlacement | undefined => {
   const inCondition = expectation.appliesFrom === START_POINTS.wait ? undefined : luckInCondition(run, expectation)

@@ -28,7 +28,7 @@ import { satisfiesExpectation } from '../../run/satisfaction.ts'
 import { withStoredObjects } from '../../run/stored-objects.ts'
 
 interface OmissionRule {
-  /** It applies to a condition whose text matches all of these. */
+  /** The rule applies to an expectation whose text passes all of these tests. */
   readonly words: readonly Pick<RegExp, 'test'>[]
   /** Returns objects of the cluster, each with a copy that has the overlooked thing where the condition reads. */
   readonly objectsIn: (
@@ -37,7 +37,10 @@ interface OmissionRule {
   ) => readonly (readonly [original: KubeObject, widened: KubeObject])[]
   /** Completes "it does not cover …". */
   readonly omission: (title: string) => string
-  /** The condition, as it is written, would see these objects in a state that the runs did not reach. */
+  /**
+   * Returns true if the condition, as it is written, would see these objects, but no run reached a state that has them.
+   * The verdict is then inconclusive, instead of getting a remark.
+   */
   readonly isUntested?: (statesLoad: boolean) => boolean
 }
 
@@ -49,6 +52,10 @@ const workloadsAndJobsIn = (state: Snapshot): readonly KubeObject[] => [
 const withField = (object: KubeObject, path: readonly string[], value: unknown): KubeObject =>
   withJsonAtPath(jsonMapAt(object), path, value as JsonValue) as unknown as KubeObject
 
+/**
+ * Builds an `objectsIn` that applies `widen` to the Pod spec of each workload and Pod, and keeps the copies that
+ * differ.
+ */
 const inEachPodSpec =
   (widen: (spec: PodSpec) => readonly PodSpec[]): OmissionRule['objectsIn'] =>
   (state) =>
@@ -63,6 +70,7 @@ const inEachPodSpec =
 const inEachContainer = (widen: (container: Container, spec: PodSpec) => Container): OmissionRule['objectsIn'] =>
   inEachPodSpec((spec) => [{ ...spec, containers: spec.containers.map((container) => widen(container, spec)) }])
 
+/** Copies each autoscaled workload twice: with the `minReplicas` of its autoscaler, and with the `maxReplicas`. */
 const atAutoscalerBounds: OmissionRule['objectsIn'] = (state) =>
   (visibleObjects(state, 'horizontalpodautoscalers.autoscaling') as readonly HorizontalPodAutoscaler[]).flatMap(
     ({ metadata, spec }) =>
@@ -83,11 +91,15 @@ function asDeployment(workload: KubeObject): KubeObject {
   return withField({ ...workload, apiVersion: 'apps/v1', kind: 'Deployment' }, ['spec', 'template'], template)
 }
 
+/** A test that passes if the text does not match. */
 const without = (word: RegExp): Pick<RegExp, 'test'> => ({ test: (text) => !word.test(text) })
 
 const EXPOSING_TYPES = ['LoadBalancer', 'NodePort']
 
-/** These make sense for every container. A probe does not, in an init container or a Job. */
+/**
+ * Matches the fields that a rule would mean for every container. Probes and hooks are not among them, because a rule
+ * about those makes no sense for an init container or a Job.
+ */
 const OF_ANY_CONTAINER = /securityContext|image|resources|env|volume|host[A-Z]|[sS]erviceAccount/
 const WITHOUT_PROBES = without(/Probe|lifecycle/)
 
@@ -137,7 +149,8 @@ const OMISSION_RULES: readonly OmissionRule[] = [
     objectsIn: (state, violates) =>
       (visibleObjects(state, 'services') as readonly Service[])
         .filter(({ spec }) => EXPOSING_TYPES.includes(spec.type ?? '') || spec.externalIPs)
-        // The rule may also require that the Service is exposed.
+        // The condition may instead require that this Service is exposed. It then fails with ClusterIP, and the Service
+        // is skipped.
         .filter((service) => !violates([withField(service, ['spec', 'type'], 'ClusterIP')]))
         .flatMap((service) =>
           EXPOSING_TYPES.map((type) => [service, withField(service, ['spec', 'type'], type)] as const),
@@ -159,6 +172,8 @@ const OMISSION_RULES: readonly OmissionRule[] = [
     omission: (title) => `${title}, which is not a Deployment`,
   },
   {
+    // A condition on the specs of Pods does not see those that no run has created, such as the Pods of a CronJob that
+    // was not due.
     words: [/\bpods\b/, OF_ANY_CONTAINER, WITHOUT_PROBES, without(/status|ready|size\(\) [=<]/)],
     objectsIn: (state) => futurePodsIn(state).map((pod) => [pod, pod]),
     omission: (title) => title,
@@ -175,11 +190,14 @@ const OMISSION_RULES: readonly OmissionRule[] = [
 export interface Omission {
   /** What the expectation would fail for, such as `the init containers of Deployment web`. */
   readonly text: string
-  /** It is not the condition that leaves this out, but the runs. */
+  /** The condition would see it, but no run reached a state that has it. */
   readonly isUntested: boolean
 }
 
-/** @param statesLoad The Check says which load it is about. */
+/**
+ * Lists what an `always` or a `never` overlooks in this state, with at most one example for each of `OMISSION_RULES`.
+ * @param statesLoad The Check says which load it is about, so another number of replicas only gets a remark.
+ */
 export function omissionsOf(expectation: Expectation, state: Snapshot, statesLoad: boolean): readonly Omission[] {
   if (!appliesThroughout(expectation)) return []
   const rules = OMISSION_RULES.filter(({ words }) => words.every((word) => word.test(expectation.text)))

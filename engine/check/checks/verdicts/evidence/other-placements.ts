@@ -15,6 +15,10 @@ import { podsOfWorkloadsIn } from '../../run/involved-pods.ts'
 
 export const zoneOfNode = (world: World, node: string): string | undefined => nodeLabelsOf(world, node)[ZONE_LABEL]
 
+/**
+ * Whether the scheduler chose the Pod's node. It did if a ReplicaSet, StatefulSet or Job owns the Pod, and the template
+ * has no `nodeName`.
+ */
 export const isPlacedByScheduler = (world: World, pod: Pod): boolean =>
   ['ReplicaSet', 'StatefulSet', 'Job'].includes(controllerOf(pod)?.kind ?? '') &&
   pod.spec.nodeName !== undefined &&
@@ -46,7 +50,11 @@ function boundTo(world: World, pod: Pod, nodeName: string): Pod {
   return { ...pod, metadata: { ...pod.metadata, labels }, spec: { ...pod.spec, nodeName } }
 }
 
-/** Schedules the Pods again, each on the first of its favoured nodes that may take it, or else anywhere. Undefined if one then fits nowhere. */
+/**
+ * Schedules the Pods again, each on the first of its favoured nodes that may take it, or else anywhere. Undefined if
+ * one then fits nowhere.
+ * @param followsPreferences Whether soft rules, such as a preferred anti-affinity, also limit the choice of nodes.
+ */
 export function placedOn(
   world: World,
   pods: readonly Pod[],
@@ -55,6 +63,7 @@ export function placedOn(
 ): readonly Pod[] | undefined {
   let { snapshot } = world.scheduler
   for (const pod of pods) snapshot = removePod(snapshot, keyOf(pod), pod.spec.nodeName!)
+  // A Pod with a podAffinity needs the others to be in place, so it is scheduled last.
   const followsOthers = ({ spec }: Pod): boolean => spec.affinity?.podAffinity !== undefined
   const placed: Pod[] = []
   for (const pod of [...pods.filter((one) => !followsOthers(one)), ...pods.filter(followsOthers)]) {

@@ -1,8 +1,10 @@
 /**
- * Repeats the run of a Check with the Pods on other nodes that their specs allow, and reports the expectations that then break.
+ * Repeats the run of a Check with the Pods on other nodes that their specs allow, and reports the expectations that
+ * then break. One such repetition is called a trial.
  *
- * For example, two replicas survive the crash of zone a because the scheduler happened to put one into zone b. The trial installs
- * the manifests again with both in zone a. It judges every expectation as any run does, so their form does not matter.
+ * For example, two replicas survive the crash of zone a because the scheduler happened to put one into zone b. The
+ * trial installs the manifests again, and steers the scheduler so that both are in zone a. It judges every expectation
+ * as any run does, so their form does not matter.
  */
 
 import type { Pod, Volume } from '../../../../api/types.generated.ts'
@@ -66,6 +68,7 @@ const installedWith = (initial: InitialState, steering: Steering): InitialState 
  */
 function violatedFrom(check: CheckFile, start: InitialState, added: readonly GeneratedStep[]): readonly Expectation[] {
   const violated: Expectation[] = []
+  // This run begins after the installation, so it skips the expectations that set a deadline for the installation.
   const ofInstallation = check.expect.filter((one) => one.appliesFrom === START_POINTS.installStart && 'within' in one)
   runOnce({ ...check, alreadyBroken: [...(check.alreadyBroken ?? []), ...ofInstallation] }, start, added, {
     onViolationAndGoOn({ monitor: { expectation } }, run) {
@@ -77,7 +80,10 @@ function violatedFrom(check: CheckFile, start: InitialState, added: readonly Gen
   return violated
 }
 
-/** Maps the title of each workload to the number of its Pods that are on certain nodes. */
+/**
+ * Says how many Pods the loss of certain nodes would take away. It maps each workload, such as `Deployment shop/web`,
+ * to the number of its Pods on those nodes.
+ */
 type Exposure = ReadonlyMap<string, number>
 
 function exposureOf(world: World, pods: readonly Pod[], nodes: readonly string[]): Exposure {
@@ -111,6 +117,7 @@ function needsTrial(
 ): boolean {
   const { world } = run.initial
   const greatest = greatestExposureOf(world, pods, nodes)
+  // The original placement shows what a loss has taken away only if no step has created further Pods.
   const isSettled = !run.performed.some(createsPods)
   if (isSettled && domains.some((other) => covers(exposureOf(world, pods, other), greatest))) return false
   const position = domains.findIndex((other) => other.includes(nodes[0]!))
@@ -126,7 +133,10 @@ interface Trial {
   readonly faultsOf: (start: InitialState) => readonly (readonly GeneratedStep[])[]
 }
 
-/** Crowds the Pods onto the nodes that the steps hit. */
+/**
+ * Returns a trial that crowds the Pods onto the nodes that the steps hit, unless the runs have tested as bad a loss
+ * already.
+ */
 function trialsOfSteps(run: CheckRun, pods: readonly Pod[], isOnlyValue: boolean): readonly Trial[] {
   const { check, initial } = run
   const workers = workerNodes(initial.world)
@@ -139,9 +149,13 @@ function trialsOfSteps(run: CheckRun, pods: readonly Pod[], isOnlyValue: boolean
   return !isOneLoss || needsTrial(run, pods, nodes, domains) ? [{ nodes, faultsOf: () => [[]] }] : []
 }
 
+/** The most nodes for which `trialsOfSearch` makes a trial. Each costs a new installation. */
 const MAX_SEARCHED_NODES = 3
 
-/** Crowds the Pods onto one node, and gives it each fault of the search that takes a node away, for as long as the Check allows. */
+/**
+ * Returns the trials for a Check with `faults`. Each crowds the Pods onto one node. It then makes one run for each of
+ * the Check's faults that takes a node away, with the longest duration that the Check allows.
+ */
 function trialsOfSearch(run: CheckRun, pods: readonly Pod[]): readonly Trial[] {
   const { check, initial } = run
   const kinds = check.faults?.kinds.filter((kind) => NODE_LOSSES.includes(kind)) ?? []
@@ -184,8 +198,9 @@ function luckOf(
 }
 
 /**
- * Runs a trial, and adds the expectations that break to `found`. It first ignores the scheduling preferences of the Pods, such as a preferred
- * anti-affinity. If something breaks, it runs again with them, to see whether they prevent that placement.
+ * Runs a trial, and adds the expectations that break to `found`. It first ignores the scheduling preferences of the
+ * Pods, such as a preferred anti-affinity. If something breaks, it runs again with them, to see whether they prevent
+ * that placement.
  */
 function performTrial(
   run: CheckRun,
@@ -204,6 +219,7 @@ function performTrial(
   }
 }
 
+/** Returns those of the Pods that are gone at the end of the run, and that have such a volume. */
 function replacedPodsAmong(
   run: CheckRun,
   pods: readonly Pod[],
@@ -220,8 +236,8 @@ function withNewPodsOn(initial: InitialState, workloads: readonly string[], node
 }
 
 /**
- * Repeats the run with the replacements of Pods that have a hostPath volume on other nodes. The scheduler prefers a node that has the image,
- * so a new Pod often finds the files of the old one only by luck.
+ * Repeats the run with the replacements of Pods that have a hostPath volume on other nodes. The scheduler prefers a
+ * node that has the image, so a new Pod often finds the files of the old one only by luck.
  */
 function tryReplacementsElsewhere(run: CheckRun, pods: readonly Pod[], found: Map<Expectation, LuckyPlacement>): void {
   const { check, initial } = run
@@ -234,8 +250,8 @@ function tryReplacementsElsewhere(run: CheckRun, pods: readonly Pod[], found: Ma
 }
 
 /**
- * Finds a workload that could have had more replicas on a lost node, without running a trial. It serves the clusters that the library builds,
- * which have no recorded installation to repeat.
+ * Finds a workload that could have had more replicas on a lost node, without running a trial. It serves the clusters
+ * that the library builds, which have no recorded installation to repeat.
  */
 export function untriedCrowdingOf(run: CheckRun, expectation: Expectation): LuckyPlacement | undefined {
   const { world, beforeInstall } = run.initial
@@ -273,8 +289,9 @@ const trialsOf = (run: CheckRun, pods: readonly Pod[], isOnlyValue: boolean): re
   run.initial.beforeInstall ? [...trialsOfSteps(run, pods, isOnlyValue), ...trialsOfSearch(run, pods)] : []
 
 /**
- * The expectations that another placement breaks.
- * @param isOnlyValue The other values of a `forEach` are not tried, as in the trial of a fix.
+ * Runs the trials, and returns each expectation that breaks, with a description of the placement that breaks it.
+ * @param isOnlyValue The other values of a `forEach` are not tried, as when a fix is tested. So the loss of another
+ *   node or zone cannot take the place of a trial.
  */
 export function tryOtherPlacements(run: CheckRun, isOnlyValue: boolean): ReadonlyMap<Expectation, LuckyPlacement> {
   const found = new Map<Expectation, LuckyPlacement>()
@@ -285,6 +302,10 @@ export function tryOtherPlacements(run: CheckRun, isOnlyValue: boolean): Readonl
   return found
 }
 
+/**
+ * The start and the faults of a trial that the caller runs itself, with other facts about its programs
+ * (`programs/trials.ts`).
+ */
 export interface CrowdedRun {
   readonly start: InitialState
   readonly faults: readonly GeneratedStep[]

@@ -35,7 +35,11 @@ function mayBeEvicted(world: World, pod: Pod): boolean {
   return min < max && !blocksScaleDown({ ...world, now: world.now + SYSTEM_POD_TIMEOUT }, pod, [])
 }
 
-/** Returns the titles of those workloads. `final` is the end of a run that began with `initial`. */
+/**
+ * Returns the workloads, such as `Deployment shop/web`, whose only Pod has lasted the whole run on a node that the
+ * autoscaler may remove. Only those that the expectation is about count. `final` is the end of a run that began with
+ * `initial`.
+ */
 export function sparedSingletonsOf(expectation: Expectation, initial: Snapshot, final: World): readonly string[] {
   if (!final.autoscaler || !appliesThroughout(expectation)) return []
   const original = new Set(podsInvolvedIn(expectation, initial, final).map(({ metadata }) => metadata.uid))

@@ -33,7 +33,11 @@ const hasCommand = (commands: readonly ToolCommand[], names: readonly string[]):
 const hasFlag = ({ args }: ToolCommand, ...flags: readonly string[]): boolean =>
   args.some((argument) => flags.some((flag) => argument.startsWith(flag)))
 
-/** Whether the script releases in any case. In `grep -q ready state || kubectl rollout restart …`, the author allows it not to. */
+/**
+ * Whether the script always runs a command that is meant to replace Pods, such as `kubectl set image` or
+ * `helm upgrade`. In `grep -q ready state || kubectl rollout restart …`, it may not run, and the author allows for
+ * that.
+ */
 export function isRelease(script: string): boolean {
   const unconditional = toolCommandsIn(script).filter(({ isConditional }) => !isConditional)
   return hasCommand(unconditional, [...REPLACES_PODS, ...CHANGES_RELEASE])
@@ -53,6 +57,10 @@ const mayChangeServer = (command: ToolCommand): boolean =>
 export const actsOutsideApi = (script: string): boolean =>
   toolCommandsIn(script).some((command) => isAnyOf(command, ENTERS_CONTAINER_OR_NODE) || mayChangeServer(command))
 
+/**
+ * Whether the expectation has a deadline by which `rolledOut()` should be true. For a `when`, that is tested in its
+ * last condition, the `then`.
+ */
 export function awaitsRollout(expectation: Expectation): boolean {
   const awaited = 'within' in expectation ? conditionsOf(expectation).at(-1)?.source : undefined
   if (!awaited || !('root' in awaited)) return false
@@ -72,7 +80,10 @@ function namesReadBy({ source }: CelCondition): readonly string[] {
 /** The names by which a condition can tell that an object was written again, or that a container was restarted. */
 const SHOWS_HISTORY = /^(?:at|uid|resourceVersion|restartCount|replicasets)$|generation|revision/i
 
-/** Such an expectation says that something stays as it is, which is just what a step without an effect achieves. */
+/**
+ * Whether the expectation may say that something stays as it was. A step without any effect is then just what the Check
+ * hopes for.
+ */
 const comparesWithBefore = (expectation: Expectation): boolean =>
   expectation.is === 'converges' ||
   expectation.is === 'steady' ||
@@ -98,26 +109,40 @@ function testsIdempotence({ check, initial }: CheckRun, script: string): boolean
   const waitsForRollout =
     check.expect.some(awaitsRollout) || hasCommand(scripts.flatMap(toolCommandsIn), ['kubectl rollout status'])
   if (bringsValue || waitsForRollout) return false
-  // An apply would reset what an autoscaler has changed, if the manifests stated it.
+  // With an autoscaler, the Check may test that an apply leaves the number of replicas alone. It would reset that
+  // number if the manifests stated it.
   if (visibleObjects(initial, 'horizontalpodautoscalers.autoscaling').length > 0) return true
-  // Requests are measured to see what a rollout does to them.
+  // A Check that measures requests wants to see what a rollout does to them, so its step was meant to start one.
   if (check.expect.some(measuresTraffic)) return false
   return isRepeated || repeatsInstallation(check, script)
 }
 
 const isDryRun = (command: ToolCommand): boolean => hasFlag(command, '--dry-run') && !hasFlag(command, '--dry-run=none')
 
-/** Forbidden, invalid, and an eviction that a PodDisruptionBudget does not allow. A ValidatingAdmissionPolicy may also choose 401 or 413. */
+/**
+ * The status codes of a refusal: 403 for forbidden, 422 for invalid, and 429 for an eviction that a PodDisruptionBudget
+ * does not allow. A ValidatingAdmissionPolicy may also choose 401 or 413.
+ */
 const REFUSAL_CODES = [401, 403, 413, 422, 429]
 
-/** A webhook may deny with any code, and the default is 400. Without one, that code means a mistake in the request. */
+/**
+ * Whether the API server refused the request. A webhook is recognised by its message, because it may deny with any
+ * code. Its default is 400, which otherwise means a mistake in the request.
+ */
 const isRefused = ({ code, error }: AnsweredRequest): boolean =>
   REFUSAL_CODES.includes(code) || error.includes('denied the request')
 
-/** A client may get past a refusal, as a drain does when it repeats an eviction. Only the last answer is logged then. */
+/**
+ * Whether a command of the step failed with a refusal. A client may also get past a refusal, as a drain does when it
+ * repeats an eviction. Only the last answer is logged then.
+ */
 const wasRefused = ({ calls }: PerformedStep): boolean =>
   calls.some(({ exitCode, requests }) => exitCode !== 0 && requests.some(isRefused))
 
+/**
+ * Whether the author expects the step to have an effect. That is so for a fault, a change of traffic, and a command
+ * that changes objects, unless it is refused, is a dry run, or tests that a second `apply` changes nothing.
+ */
 export function isMeantToDisturb(run: CheckRun, performed: PerformedStep): boolean {
   const { step } = performed
   // With `mayFail`, the author allows the step to do nothing, but a test of requests or of a rollout needs it to do something.

@@ -2,7 +2,8 @@
  * Decides whether a step may have reached the workloads that a Check is about. For example, a changed ConfigMap does not reach Pods
  * that read it through `envFrom`, and the deletion of a Pod does not reach a workload that never calls it.
  *
- * If kubefold cannot tell what a step has done, as with `kubectl exec` or a change to a NetworkPolicy, the step counts as having reached them.
+ * If kubefold cannot tell what a step has done, as with `kubectl exec` or a change to a NetworkPolicy, the step counts
+ * as having reached them.
  */
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Deployment, Pod } from '../../../../api/types.generated.ts'
@@ -33,8 +34,11 @@ import { isPlacedByScheduler, placedOn } from './other-placements.ts'
 import { actsOutsideApi, awaitsRollout, measuresTraffic } from './step-intent.ts'
 
 /**
- * Holds the workloads that any expectation of a Check is about. They are taken together, because a Check may restart `api` and expect both
- * that it rolls out and that `web` stays ready. The step has then tested the expectation about `web` too.
+ * The subject of a Check is what it is about: the workloads of all its expectations, those that they may call, and
+ * those that send its traffic.
+ *
+ * They are taken together, because a Check may restart `api` and expect both that it rolls out and that `web` stays
+ * ready. The step has then tested the expectation about `web` too.
  */
 interface Subject {
   readonly run: CheckRun
@@ -114,8 +118,9 @@ function seesUpdatesOf({ spec }: Pod, name: string): boolean {
 }
 
 /**
- * Tells whether a program may read the ConfigMap or Secret from the API server. That is plausible if it is in another namespace, is a Secret
- * of a special type or is named by an Ingress, and if the user's own controllers or kubectl run in the cluster.
+ * Tells whether a program may read the ConfigMap or Secret from the API server. That is plausible if it is in another
+ * namespace, is a Secret of a special type or is named by an Ingress, and if the user's own controllers or kubectl run
+ * in the cluster.
  */
 function mayBeReadThroughApi({ run, pods }: Subject, setting: KubeObject): boolean {
   const { namespace, name } = setting.metadata
@@ -128,7 +133,10 @@ function mayBeReadThroughApi({ run, pods }: Subject, setting: KubeObject): boole
   )
 }
 
-/** Tells whether a changed ConfigMap or Secret takes effect. Updated files do not count if the Check waits for a rollout, as they start none. */
+/**
+ * Tells whether a changed ConfigMap or Secret takes effect. Updated files do not count if the Check waits for a
+ * rollout, as they start none.
+ */
 function isSettingPickedUp(subject: Subject, setting: KubeObject): boolean {
   if (mayBeReadThroughApi(subject, setting)) return true
   const { run, pods } = subject
@@ -155,13 +163,19 @@ function workloadUpdateMayReach(subject: Subject, world: World, write: LoggedCha
 
 const LONG_RUNNING_RESOURCES = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps']
 
-/** A new version of a chart relabels every object. Only the labels of these decide where Pods run and whom they reach. */
+/**
+ * The resources for which a change of labels alone counts, because their labels decide where Pods run and whom they
+ * reach. For the others it does not, since a new version of a chart relabels every object.
+ */
 const SELECTED_BY_LABELS = ['namespaces', 'nodes']
 
 const changesOnlyLabels = (before: KubeObject, after: KubeObject): boolean =>
   jsonEquals({ ...contentOf(before), labels: null }, { ...contentOf(after), labels: null })
 
-/** Tells whether one write may affect the subject. `mayHaveReached` judges the writes to existing Pods and to the nodes that a step hits. */
+/**
+ * Tells whether one write may affect the subject. `mayHaveReached` judges the writes to existing Pods and to the nodes
+ * that a step hits.
+ */
 function writeMayReach(subject: Subject, performed: PerformedStep, write: LoggedChange): boolean {
   const { resource, key, before, after } = write
   if (isSetting(write)) return isSettingPickedUp(subject, (after ?? before)!)
@@ -172,6 +186,7 @@ function writeMayReach(subject: Subject, performed: PerformedStep, write: Logged
   return SELECTED_BY_LABELS.includes(resource) || !changesOnlyLabels(before, after)
 }
 
+/** One text for each container, which changes if that container is restarted or its Pod is replaced. */
 const containerRunsIn = (world: World): readonly string[] =>
   allPods(world).flatMap((pod) =>
     allContainerStatuses(pod).map(({ restartCount }) => `${pod.metadata.uid} ${restartCount}`),

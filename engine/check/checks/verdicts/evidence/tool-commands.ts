@@ -24,7 +24,10 @@ function leadingOperands(flags: Flags, args: readonly string[], count: number): 
   return at < 0 ? [] : [args[at]!, ...leadingOperands(flags, args.slice(at + 1), count - 1)]
 }
 
-/** A command such as `timeout 60` or `xargs` may come before the tool. */
+/**
+ * Finds the tool among the words of one command. It need not be the first, because `timeout 60` or `xargs` may come
+ * before it.
+ */
 function toolCommandOfWords(words: readonly string[]): readonly ToolCommand[] {
   const at = words.findIndex((word) => TOOLS.includes(word))
   if (at < 0 || ['echo', 'printf'].includes(words[0]!)) return []
@@ -44,11 +47,17 @@ export const toolCommandsIn = (script: string): readonly WrittenToolCommand[] =>
     toolCommandOfWords(words.map(wordText)).map((command) => ({ ...command, isConditional })),
   )
 
-/** The script shows the commands that were never reached, as in a loop over an empty list. The run shows those that a variable hides. */
+/**
+ * Lists the commands in the step's script, followed by those that really ran. Only the script shows a command that was
+ * never reached, as in a loop over an empty list, and only the run shows one that a variable hides.
+ */
 export const toolCommandsOfStep = ({ step, calls: executed }: PerformedStep): readonly ToolCommand[] =>
   'run' in step ? [...toolCommandsIn(step.run), ...executed.flatMap(({ argv }) => toolCommandOfWords(argv))] : []
 
-/** @param names Each is a tool with up to two subcommands: `kubectl set image`. */
+/**
+ * Whether the command begins with one of the names.
+ * @param names Each is a tool with up to two subcommands: `kubectl set image`.
+ */
 export function isAnyOf({ tool, subcommands }: ToolCommand, names: readonly string[]): boolean {
   const words = [tool, ...subcommands]
   return names.some((name) => name.split(' ').every((word, index) => word === words[index]))

@@ -31,10 +31,16 @@ const bansIn = (root: Node, wanted: boolean): readonly Call[] =>
     return isCallOf(node, ...(expected ? ['_!=_'] : ['_==_', '@in', ...Object.keys(TEXT_TESTS)])) ? [node] : []
   })
 
-/** Testing only a name is the way to say that something is absent, and a message need never appear. */
+/**
+ * The fields whose forbidden value need never have appeared. A ban on a name is the usual way to say that an object is
+ * absent, and a forbidden message may rightly never be written.
+ */
 const MAY_BE_ABSENT = ['name', 'namespace', 'message']
 
-/** A constant of Kubernetes, such as `Failed` or `CrashLoopBackOff`, names a state that may rightly never occur. */
+/**
+ * Matches a constant of Kubernetes, such as `Failed` or `CrashLoopBackOff`, as well as `true`, `false` and the empty
+ * text. Such a value names a state that may rightly never occur.
+ */
 const CONSTANT = /^(?:[A-Z][A-Za-z]*|true|false|)$/
 
 interface Ban {
@@ -54,7 +60,8 @@ function banOf({ name, target, args }: Call): Ban | undefined {
   const fieldName = field && allNodes(field).findLast((node) => node.kind === 'field')?.name
   if (!field || !fieldName || MAY_BE_ABSENT.includes(fieldName)) return undefined
   if (values.length === 0 || values.some((value) => CONSTANT.test(value))) return undefined
-  // The result of a function such as `split` is not the text of a field.
+  // The result of a function such as `split` is not the text of a field. That of `orValue` or of an index (`_[_]`)
+  // still is.
   if (field.kind === 'call' && !isCallOf(field, 'orValue', '_[_]')) return undefined
   return { field, fieldName, values, matches: TEXT_TESTS[name] ?? ((text, value) => text === value) }
 }
@@ -117,6 +124,7 @@ export function unseenValueOf(run: CheckRun, expectation: Expectation): UnseenVa
   if (!unseen) return undefined
 
   const valuesOfField = textsOfObjects.flatMap(([key, text]) => (key === unseen.fieldName ? text : []))
+  // The message shows a few of the real values as examples.
   const usualValues = unique(valuesOfField).slice(0, 4)
   const mismatch: NameMismatch = {
     type: 'value-never-seen',

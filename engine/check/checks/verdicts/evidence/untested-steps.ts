@@ -43,7 +43,10 @@ export const awaitsMissingFault = (
   steps.length > 0 &&
   !steps.some((step) => 'fault' in step)
 
-/** The variable `ready` covers only the manifests. Returns the title of a workload that a step created, and that was not ready at the end. */
+/**
+ * If the expectation reads the variable `ready`, returns a workload that a step created and that was not ready at the
+ * end, such as `Deployment web`. `ready` overlooks such a workload, because it covers only the manifests.
+ */
 function uncoveredWorkloadOf(run: CheckRun, expectation: Expectation): string | undefined {
   if (!conditionsOf(expectation).at(-1)?.readsReady) return undefined
   const original = new Set(allWorkloads(run.initial).map(shortTitle))
@@ -140,6 +143,10 @@ function isJudgedAtEnd({ check: { steps } }: CheckRun, expectation: Expectation)
   return !isFollowed && !steps.every((step) => 'wait' in step)
 }
 
+/**
+ * The run with its last state replaced by the one in which the cluster has finished reacting, if that was simulated on
+ * a copy.
+ */
 const afterReaction = (run: CheckRun): CheckRun => ({ ...run, world: run.worldAfterReaction ?? run.world })
 
 /** Returns the remark for an expectation that the steps have tested only in part. `run` has no generated fault. */
@@ -152,8 +159,8 @@ export function stepScopeOf(run: CheckRun, expectation: Expectation): StepScope 
 }
 
 /**
- * The fields that decide whether a Pod is admitted and finds a node. A step that changes them may well test a release
- * that cannot start.
+ * Returns the fields that decide whether a Pod is admitted and finds a node. A step that changes them may well test a
+ * release that cannot start.
  */
 function demandsOf(workload: KubeObject | undefined): unknown {
   const {
@@ -179,7 +186,11 @@ function activePodsOfWorkload(world: World, workload: KubeObject): readonly Pod[
   return activePodsOf(world).filter((pod) => workloadOfPod(world, pod) === title)
 }
 
-/** A rollout that has neither stopped a Pod nor tried to start one, for a reason that the steps did not bring themselves. */
+/**
+ * Finds a workload whose template a step has changed, but whose rollout has neither stopped a Pod nor got a new one
+ * onto a node. It does not count if the Check expects that, or if the steps themselves may have brought the obstacle,
+ * such as a quota or larger requests.
+ */
 function unstartedRolloutOf(run: CheckRun, expectation: Expectation): KubeObject | undefined {
   const { check, initial, world, performed } = run
   if (!performed.some(({ writes }) => writes.some(changesTemplate)) || performed.some(bringsObstacle)) return undefined
@@ -197,7 +208,10 @@ function unstartedRolloutOf(run: CheckRun, expectation: Expectation): KubeObject
     })
 }
 
-/** Finds an `eventually` that was true throughout, only because it does not see the workload that has failed. */
+/**
+ * Finds an `eventually` that was true throughout, only because it does not see the workload that has failed. Either
+ * that workload has no Pods left for the condition to examine, or a step created it, so that `ready` leaves it out.
+ */
 function overlookedWorkloadOf(run: CheckRun, expectation: Expectation): UntestedSteps | undefined {
   if (expectation.is !== 'eventually' || monitorIn(run, expectation)?.hasBeenFalse) return undefined
   const scope = stepScopeOf(run, expectation)

@@ -100,7 +100,8 @@ function detailedStatusOf(world: World, pod: Pod, { type, restarts, statusText }
 }
 
 function podStateOf(world: World, pod: Pod): PodState {
-  // A script that creates Pods may end their names with a random number.
+  // A script that creates Pods may end their names with a random number. So `worker-4711` is treated as if it had the
+  // `generateName` `worker-`.
   const { name, generateName = /^.+-(?=\d{3,}$)/.exec(name)?.[0], labels = {} } = pod.metadata
   const workload = topWorkloadOf(world, pod)
   const hash = labels[POD_TEMPLATE_HASH_LABEL] ?? labels[REVISION_HASH_LABEL]
