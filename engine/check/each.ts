@@ -48,5 +48,9 @@ function tableOf(files: FileTree, request: EachRequest): EachTable {
   return { text, exit: verdicts.includes('unknown') ? EXIT_CODES.inconclusive : EXIT_CODES.passed }
 }
 
+/**
+ * Returns the table of verdicts, with secrets masked, and the exit code. A broken Check makes that a failure, and
+ * otherwise an undecided one makes it inconclusive.
+ */
 export const checkEach = (files: FileTree, request: EachRequest): EachTable =>
   withMaskedTable(files, (watched) => tableOf(watched, request))

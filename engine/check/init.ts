@@ -85,7 +85,11 @@ function validManifests({ manifests }: Application, { objects }: ApplicationResu
 const nodeLabelsOf = (index: ManifestIndex): readonly string[] =>
   index.workloads.flatMap((workload) => requiredLabels(placementOf(index, workload).requirements))
 
-/** Reads the results of the applications, because the findings of a report have lost their causes to masking. */
+/**
+ * Collects the strictest settings, from two static checks: one without a Config, and one as if the files were
+ * self-contained. It reads the results of the applications and not a report, whose findings have lost their causes to
+ * masking.
+ */
 function firstDraft(files: FileTree, options: RunOptions): FirstDraft {
   const revision = loadRevision(files, revisionOptionsOf(options))
   const { applications, environment } = revision
@@ -128,7 +132,10 @@ interface Relaxation {
   readonly errorsOf: (tried: TriedConfig) => readonly Finding[]
 }
 
-/** The ports, the labels and the severities are kubefold's own choices, so they must not be why the first check fails. */
+/**
+ * Lists the ways to make the draft less strict. The ports, the labels and the severities are kubefold's own choices, so
+ * they must not be why the first check fails.
+ */
 function relaxationsOf(first: TriedConfig): readonly Relaxation[] {
   const errorsOf = ({ errors }: TriedConfig): readonly Finding[] => errors
   const hasRule = (findings: readonly Finding[], rule: string): boolean => findings.some((one) => one.rule === rule)
@@ -136,7 +143,8 @@ function relaxationsOf(first: TriedConfig): readonly Relaxation[] {
   const exemptRules = MALFUNCTION_RULES.filter((rule) => hasRule(possibleErrorsOf(first), rule))
   return [
     { change: { strictRules }, errorsOf },
-    // An error that awaits an answer counts too, because `confirm` will give that answer.
+    // Here, a warning also counts if only a doubt keeps it from being an error, because `confirm` may remove that
+    // doubt.
     { change: { exemptRules }, errorsOf: possibleErrorsOf },
     { change: { portRules: [] }, errorsOf },
     { change: { nodeLabels: undefined }, errorsOf },
@@ -180,7 +188,10 @@ function withConfirmation(files: FileTree, options: RunOptions, path: string, tr
   return isNoWorse(partial) ? partial : tried
 }
 
-/** The only application, if it is a chart that nothing in the repository installs, with the namespace that its own objects name. */
+/**
+ * If the only application is a chart that nothing in the repository installs, returns it with the namespace that its
+ * own objects name. Undefined unless they name exactly one, apart from `default` and `kube-system`.
+ */
 function chartInOwnNamespace([application, ...others]: readonly Application[]): ChartSource | undefined {
   if (application?.type !== 'helm' || others.length > 0) return undefined
   const { path, manifests, installNamespace, deployedBy, evidence } = application

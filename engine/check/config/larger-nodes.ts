@@ -23,7 +23,7 @@ const poolYaml = ({ count, milliCpu, memoryBytes, ephemeralBytes, zones, labels,
     ...(Object.keys(resources).length > 0 && { resources }),
   })
 
-/** Each pool as one line of YAML. There are none if ordinary nodes are enough. */
+/** Returns the entries for `cluster.nodes`, each as one line of YAML. There are none if ordinary nodes are enough. */
 export function largerNodesFor(applications: readonly ManifestIndex[]): readonly string[] {
   const poolsIf = (isSelfContained: boolean): readonly string[] =>
     unique(applications.flatMap((index) => inferNodePools(index, { isSelfContained })).map(poolYaml))

@@ -11,7 +11,11 @@ import type { Application } from '../model/applications/application.ts'
 import type { Environment } from '../model/applications/environment.ts'
 import type { ManifestIndex } from '../model/objects/inventory.ts'
 
-/** With `Always`, the kubelet ignores the copy on its node. A name such as `ngnix` is more likely a mistake. */
+/**
+ * Whether the container may run an image that was loaded into its node: no registry is known to have the name, and it
+ * resembles no known image, as `ngnix` does. The pull policy must not be `Always`, with which the kubelet ignores the
+ * copy on its node.
+ */
 function mayBeLoaded({ image = '', imagePullPolicy }: Container): boolean {
   const found = classifyImage(image, { unknownImages: 'stand-in', rules: [] })
   const isOwnName = found.type === 'unavailable' && found.cause.type === 'unknown-name' && !found.cause.similarImage
@@ -19,7 +23,8 @@ function mayBeLoaded({ image = '', imagePullPolicy }: Container): boolean {
 }
 
 /**
- * The names, without tags, of those that a check would not run otherwise.
+ * Returns the names of those images, without their tags. An image is left out if a check would run it anyway, as it
+ * does one that the repository builds.
  * @param indexes The valid manifests of each application.
  */
 export function loadedImagesOf(

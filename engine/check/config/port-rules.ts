@@ -56,7 +56,10 @@ function datagramPortsOf(servicePorts: readonly ServicePort[], containers: reado
   return targetsOf(servicePorts).filter((port) => !overTcp.includes(port))
 }
 
-/** `8080`, `--port=8080`, `:8080`, `0.0.0.0:8080` or `http://+:8080`. */
+/**
+ * Captures the port in a setting that says where to listen: `8080`, `--port=8080`, `:8080`, `0.0.0.0:8080` or
+ * `http://+:8080`.
+ */
 const OWN_PORT = /^(?:--?[\w.-]+=)?(?:(?:https?:\/\/)?(?:0\.0\.0\.0|\[::]|[+*])?:)?(\d+)$/
 
 /** What the Services of a workload say about the ports of its Pods. */
@@ -101,6 +104,10 @@ function isChosenBySetting(
   return isInSettings || ownPortSetting(commandLine, variables, index) !== undefined
 }
 
+/**
+ * Works out the ports of each container of the workload. `listens` stays empty wherever a rule could be wrong or hide a
+ * mistake.
+ */
 function imageUsesIn(workload: Workload, index: ManifestIndex, loadedImages: readonly string[]): readonly ImageUse[] {
   const { onlyInServices, isAmbiguous, forwardedOrDeclared, datagramPorts } = podPortsOf(workload, index)
   return containersOf(workload).map((placed) => {
@@ -141,7 +148,12 @@ const imageUsesOf = (applications: readonly ManifestIndex[], loadedImages: reado
 export const hasConfiguredPorts = (applications: readonly ManifestIndex[], loadedImages: readonly string[]): boolean =>
   imageUsesOf(applications, loadedImages).some(({ isConfigured }) => isConfigured)
 
-/** @param applications The valid manifests of each application. */
+/**
+ * Returns the rules for all images whose ports are clear.
+ * @param applications The valid manifests of each application.
+ * @param loadedImages The images that no registry has, and that the new Config will run as stand-ins
+ *   (`loaded-images.ts`).
+ */
 export function portRulesOf(
   applications: readonly ManifestIndex[],
   loadedImages: readonly string[],

@@ -10,6 +10,10 @@ import type { Manifest } from '../model/objects/manifest.ts'
 /** The most Pods that one application is simulated with. */
 export const MAX_PODS = 10_000
 
+/**
+ * If the workloads ask for more than `MAX_PODS` Pods in all, returns a finding that points at the largest. CronJobs do
+ * not count.
+ */
 export function tooManyPodsFinding(manifests: readonly Manifest[]): Finding | undefined {
   const workloads = indexManifests(manifests).workloads.filter(({ manifest }) => kindOf(manifest) !== 'CronJob')
   const pods = workloads.reduce((sum, { replicas }) => sum + replicas, 0)

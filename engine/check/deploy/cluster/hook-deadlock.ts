@@ -30,9 +30,16 @@ import { waitUntilReady } from '../readiness/wait.ts'
 import type { InstallResult } from './install.ts'
 import type { SimulationResult } from './simulate.ts'
 
-/** The copy gets this much longer than the installation took: the longest back-off of a container. */
+/**
+ * Without the hooks, the workloads get as long as they had with them, and this much more. It is the longest back-off of
+ * a container.
+ */
 const EXTRA_TIME = minutes(5)
 
+/**
+ * Returns a finding for each workload that the tool waits for, and that becomes ready only with a late hook. It returns
+ * none if the installation has already reported a timeout or a failed hook.
+ */
 export function hookDeadlockFindings(
   installed: InstallResult,
   simulated: SimulationResult,

@@ -21,7 +21,10 @@ export interface InstalledManifests {
   readonly applied: readonly AppliedManifest[]
 }
 
-/** A Pod has the manifest of its workload. A node, a placeholder and an object that the cluster already had have none. */
+/**
+ * Returns the manifest of the object that the link names. For a Pod, that is the manifest of its workload. A node, a
+ * placeholder that kubefold has added, and an object that the cluster already had have none.
+ */
 export function manifestOfLink({ world, applied }: InstalledManifests, { object }: Link): Manifest | undefined {
   const stored = object && getObject(world.server.store, object.resource, keyFor(object.namespace, object.name))
   const owner = stored && topWorkloadOf(world, stored)

@@ -1,4 +1,8 @@
-/** The rule `check-conditional`: an expectation held with the plain stand-in, but an ordinary program, bad luck or a mistake that is not simulated may break it. */
+/**
+ * The rule `check-conditional`, for a verdict such as "held only if web starts within 1s". The expectation held in the
+ * simulation, but one of three things may break it: a program that is less perfect than its stand-in, a request that
+ * has bad luck, or a mistake that a lint has warned of and that no run can show.
+ */
 
 import { capitalize } from '../../../std/sentences.ts'
 import type { Finding } from '../../model/findings/finding.ts'
@@ -100,6 +104,9 @@ export const checkConditionalRule: Rule<CheckConditionalCause> = {
 
 export const isConditionalVerdict = ({ rule }: Finding): boolean => rule === checkConditionalRule.name
 
-/** For a caller that accepts no condition. No run with the real program has failed, so the finding never becomes an error. */
+/**
+ * Makes a conditional verdict inconclusive, for a user who accepts no condition, as with the severity `error` for this
+ * rule. The finding stays a warning, because no run with the real program has failed.
+ */
 export const withoutConditionalPass = (finding: Finding): Finding =>
   isConditionalVerdict(finding) ? { ...finding, severity: 'warning', isInconclusive: true } : finding

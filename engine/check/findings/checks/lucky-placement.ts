@@ -9,9 +9,9 @@ import { type CheckProblemText, checkProblemText } from '../../../conditions/pro
 import { joinNames } from '../wording.ts'
 
 export type LuckyPlacement = {
-  /** The Pods do not even state a preference for the placement that they got. */
+  /** No preference of the Pods, such as a preferred anti-affinity, would prevent the harmful placement. */
   readonly isByChance: boolean
-  /** The Check is about placement, and fails with the other one. */
+  /** It makes the verdict inconclusive. Otherwise, the expectation holds, with a remark. */
   readonly isDecisive: boolean
 } & (
   | { readonly type: 'shared-domain'; readonly workload: string; readonly domain: 'zone' | 'node' }

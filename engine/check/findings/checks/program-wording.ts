@@ -72,7 +72,10 @@ function limitClause(limit: FactLimit): string {
   }
 }
 
-/** No image rule can state the address of a host, so the advice leaves this alternative out. */
+/**
+ * Offers a second way out for a call that the NetworkPolicies allow only to a private address. No image rule can state
+ * the address of a host, so `statingAdvice` leaves this alternative out.
+ */
 const addressClauses = ({ harmful }: FactLimit): readonly string[] =>
   harmful.type === 'call' && harmful.needsPrivateAddress ? ['that host has a private address'] : []
 
@@ -100,7 +103,7 @@ function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]):
       const calls = harmlessFacts.flatMap((one) =>
         one.type === 'call' && one.program === harmful.program ? one.url : [],
       )
-      // The other requests may still make the call.
+      // Only the probes must do without the call, so the rule keeps it for all other requests.
       if (harmful.isOfProbes) return { paths: pathsWithCalls([harmful.url, ...calls], harmful.probePaths) }
       if (harmful.program.runsToCompletion) return { needs: calls }
       return { paths: pathsWithCalls(calls, calls.length > 0 ? harmful.probePaths : []) }
@@ -108,7 +111,10 @@ function statingFields(limit: FactLimit, harmlessFacts: readonly ProgramFact[]):
   }
 }
 
-/** A rule may have `request` already, with other fields in it. */
+/**
+ * Tells the user to add the fields to an existing rule. It says "merge" if the rule has one of them already, such as
+ * `request`.
+ */
 function additionText(rule: ImageRule, fields: JsonObject): string {
   const yaml = flowYaml(fields).slice(1, -1)
   const change = Object.keys(fields).some((name) => name in rule) ? `merge \`${yaml}\` into` : `add \`${yaml}\` to`
@@ -153,7 +159,7 @@ export function triedProgramsLine(facts: readonly ProgramFact[]): string {
 
 /** Which other programs than the plain stand-in fail in the run of a counterexample. */
 export interface FailingPrograms {
-  /** Those that start slowly, make their calls and use more CPU. */
+  /** The run also fails with programs that start slowly, make their calls and use more CPU. */
   readonly hitsSlowerPrograms: boolean
   /** The names of the programs for which other ways to treat SIGTERM were tried. */
   readonly withOpenShutdown: readonly string[]

@@ -1,4 +1,7 @@
-/** The wording for an expectation that held with the plain stand-in, and that a run with an ordinary program could not decide. */
+/**
+ * The text for an expectation that held, but that a further run with slower or more demanding programs could not
+ * decide. For example, a slower program may keep a drain from finishing, so that the later steps never run.
+ */
 import { onlyIfText } from '../../model/results/check-result.ts'
 import type { FindingText } from '../rule.ts'
 import { expectationTitle } from './check-wording.ts'

@@ -1,4 +1,8 @@
-/** Words the root of a diagnosis as a finding. The sentences are those of `why`, with the punctuation of a report. */
+/**
+ * Turns a diagnosis into the text of a finding. A diagnosis is a chain of links from a symptom to its root cause, such
+ * as a wrong `targetPort`. The finding reuses the sentences that `kubefold why` prints for that root cause, with the
+ * punctuation of a report.
+ */
 
 import type { Cause } from '../../../diagnosis/model/cause.ts'
 import { type Chain, type Link, rootOf } from '../../../diagnosis/model/chain.ts'
@@ -11,7 +15,7 @@ import { MASK } from '../../model/objects/secrets.ts'
 import type { FindingText } from '../rule.ts'
 
 export interface DiagnosedCause {
-  /** That of the chain's root. */
+  /** The type of the root cause. */
   readonly type: Cause['type']
   readonly chain: Chain
 }
@@ -21,7 +25,12 @@ export const diagnosedBy = (chain: Chain): DiagnosedCause => ({ type: rootOf(cha
 export const namedCauseOf = ({ cause, object, field }: Link): NamedCause =>
   namedCause(cause.type, object && titleOfReference(object), field)
 
-/** A name stands in quotes. A text that was cut is left out, because masking would not recognise the first half of a secret. */
+/**
+ * Rewrites a span that `why` has in backticks. A name gets double quotes, a number or a quoted text loses the
+ * backticks, and any other text with spaces or quotes keeps them. A text that was cut short is left out, because
+ * masking would not recognise the first half of a secret.
+ * @param code The span without its backticks.
+ */
 function reportedCode(span: string, code: string): string {
   if (code.endsWith('…')) return '`…`'
   if (/^(?:\d+|"[^"]*")$/.test(code)) return code
@@ -30,7 +39,10 @@ function reportedCode(span: string, code: string): string {
 
 const reportedText = (text: string): string => text.replace(/`([^`]*)`/g, reportedCode)
 
-/** A report has the end of the log in lines of its own, and shows no part of an address that is in a Secret. */
+/**
+ * Removes from a link what its sentence must not quote in a report. That is a line of the log, which the report shows
+ * in lines of its own, and a host that comes from a Secret.
+ */
 function asReported(link: Link): Link {
   const { cause, object } = link
   if ('logLine' in cause) return { ...link, cause: { ...cause, logLine: undefined } }
@@ -40,10 +52,17 @@ function asReported(link: Link): Link {
 export const statementOf = (link: Link): string =>
   reportedText(diagnosisPart().answerOf([asReported(link)], 'en').cause)
 
-/** A first word that is not a kind, as in `Role "api"`, or another proper name. */
+/**
+ * Matches the first word of a sentence if a message should have it in lower case. It does not match a proper name such
+ * as `Pod` or `Kubernetes`, or a kind before a quoted name, as in `Role "api"`. `Container` is no kind, so it always
+ * matches.
+ */
 const ORDINARY_WORD = /^(?!Pod|Kubernetes)(?:Container|[A-Z][a-z]*(?= [^"]))/
 
-/** A finding points at its field, and a file can be edited even where a stored object cannot. */
+/**
+ * Removes the sentences of the advice that only apply to a live cluster. They name the field, at which a finding points
+ * anyway, or say to delete an object, whereas a file can be edited even where a stored object cannot.
+ */
 const fixForFile = (advice: string, root: Link): string =>
   reportedText(advice.replace(changeEn('', root), '').replace(recreateEn(root), '').replace(stuckJobEn(root), ''))
 

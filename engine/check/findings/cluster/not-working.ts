@@ -11,6 +11,10 @@ export interface NotWorkingCause extends DiagnosedCause {
   readonly absent?: { readonly title: string; readonly isAssumedToExist: boolean }
 }
 
+/**
+ * The finding is usually a warning. With `absent`, it is an error, unless something outside the files may create that
+ * object: the doubt then lowers it to a warning again.
+ */
 function describeNotWorking(cause: NotWorkingCause): FindingText {
   const { absent } = cause
   const text = describeDiagnosed(cause)

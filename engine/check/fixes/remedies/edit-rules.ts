@@ -12,7 +12,7 @@ import type { ObjectChange } from '../../model/applications/remedy.ts'
 import { type FieldPath, kindOf } from '../../model/objects/identity.ts'
 import type { RemedyName } from '../../model/results/fix-result.ts'
 
-/** By the kind of an object, or by a key anywhere in the path of a field. */
+/** Says which remedy a change belongs to. Each key is the kind of an object, or a key anywhere in the path of a field. */
 const REMEDY_OF_KEY: Readonly<Record<string, RemedyName>> = {
   PodDisruptionBudget: 'budget',
   replicas: 'replicas',
@@ -49,7 +49,8 @@ export function isSafeToWrite(change: ObjectChange): boolean {
     case 'terminationGracePeriodSeconds':
       return Number(value) > Number(old ?? DEFAULT_GRACE_SECONDS)
     case 'maxUnavailable': {
-      // A budget of 0 blocks every drain, and its percentage is rounded up to at least one Pod.
+      // A lower value is safe, except that 0 in a PodDisruptionBudget blocks every drain. A budget's percentage is
+      // rounded up to at least one Pod, so replacing it with 1 never allows more disruptions.
       const isBudget = kindOf(target) === 'PodDisruptionBudget'
       if (value === 0) return !isBudget
       return Number(value) < Number(old) || (isBudget && value === 1 && /^[1-9]\d*%$/.test(String(old)))

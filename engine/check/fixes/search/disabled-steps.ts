@@ -53,7 +53,10 @@ function originalRunOf(written: CheckFile, options: CheckOptions, plan: RunPlan 
   return { check, effectsToKeep: effectsToKeepOf(run, inputs.manifests) }
 }
 
-/** @param plan The seed and the values of the run that broke the Check. */
+/**
+ * Returns the test for one Check. The run with the original manifests is made only once, when it is first needed.
+ * @param plan The seed and the `forEach` values of the run that broke the Check.
+ */
 export function stepTestFor(written: CheckFile, given: CheckOptions, plan: RunPlan | undefined): StepTest {
   const options = { ...given, environment: environmentOfCheck(written, given.environment) }
   const { seed } = plan ?? given

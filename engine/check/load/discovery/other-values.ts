@@ -34,13 +34,19 @@ const TYPICAL_VALUES = ['other', '99.0.0', 'true', 'false', '0', '1000', '{other
 /** A test that would need more renders is not made, and the doubt remains. */
 const MAX_RENDERS = 100
 
-/** These look a value up or take it apart, so the one that works cannot be found by trying. */
+/**
+ * Matches the template functions that look a value up or take it apart. A value that works with them cannot be found by
+ * trying.
+ */
 const NEEDS_EXACT_VALUE = /\b(?:index|get|dig|pluck|has|hasKey|Files|regex\w+|split\w*|from[A-Z]\w+|b64dec|len)\b/
 
-/** These test the form of a value, or pass it on under another name. A chart that does so may refuse every value that is tried. */
+/**
+ * Matches the template functions that test the form of a value, or pass it on under another name. A chart that uses
+ * them may refuse every value that is tried.
+ */
 const MAY_VALIDATE = /\b(?:contains|hasPrefix|hasSuffix|urlParse|semver\w*|must\w+|with|range|include|template)\b/
 
-/** The template actions that read a field with one of these names, directly or through a variable. */
+/** Returns the template actions (`{{ … }}`) that read a field with one of these names, directly or through a variable. */
 function actionsReading(text: string, names: readonly string[]): readonly string[] {
   const words = new Set(names)
   return (text.match(/\{\{[^{}]*\}\}/g) ?? []).filter((action) => {
@@ -61,7 +67,7 @@ export const mayDecideByName = (files: ReadonlyMap<string, ChartFile>): boolean 
     .filter((action) => !FULLNAME_CONDITION.test(action))
     .some((action) => NEEDS_EXACT_VALUE.test(action) || /\b(?:if|with|eq|ne|ternary)\b/.test(action))
 
-/** Each unknown with each of the values, and then all unknowns with it together. */
+/** Returns the releases to render. For each value, one gives it to each unknown alone, and one to all unknowns together. */
 function variantsOf(release: Release, { keys, fields }: Unknowns, values: readonly string[]): readonly Release[] {
   const groups: readonly Unknowns[] = [
     ...keys.map((key) => ({ keys: [key], fields: [] })),

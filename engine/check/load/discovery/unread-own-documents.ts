@@ -1,4 +1,8 @@
-/** Reports the documents that are meant for kubefold, and that no command would read: their type or their location is wrong. */
+/**
+ * Reports the documents that are meant for kubefold, but that no command would read. One may have a mistake in its
+ * `apiVersion` or `kind`, such as `kind: Chek`. Or a Check may be among the objects that a chart deploys, where nothing
+ * runs it.
+ */
 
 import { distinctBy } from '../../../std/lists.ts'
 import { unknownKindRule } from '../../findings/manifests/unknown-kind.ts'
@@ -16,7 +20,10 @@ export function isAboutUnreadDocument(finding: Finding): boolean {
   return type === 'mistyped-own-document' || type === 'deployed-check'
 }
 
-/** Undefined for any other document, and for one that is run as a Check, whose schema reports a wrong version. */
+/**
+ * Returns a finding if the document is meant for kubefold, and its `apiVersion` or `kind` is wrong. A document that is
+ * run as a Check gets none, because its schema reports a wrong version.
+ */
 export function mistypedDocumentFinding({ object, placeOf }: Manifest): Finding | undefined {
   const own = isCheck(object) ? undefined : diagnoseOwnType(object)
   const field = own?.wrongFields[0]

@@ -1,6 +1,9 @@
 /**
- * Lists the Dockerfiles of a repository, and the Compose and pipeline files that may build them. It reads only .gitignore files. Source code can be far
- * larger than the manifests, so the search goes level by level, and stops after a fixed number of folders.
+ * Lists the Dockerfiles of a repository, and the Compose and pipeline files that may build them. It recognises them by
+ * their names, and opens no file other than .gitignore.
+ *
+ * Source code can be far larger than the manifests, so the search goes level by level, and stops after `MAX_FOLDERS`
+ * folders.
  */
 import { type FileTree, isFolder, sortedNames } from '../../model/files/file-tree.ts'
 import { baseName, join } from '../../model/files/paths.ts'
@@ -16,7 +19,11 @@ export interface BuildFiles {
   readonly pipelineFiles: readonly FoundPipelineFile[]
 }
 
-/** Captures NAME in `NAME.Dockerfile`, or else in `Dockerfile.NAME` and `Dockerfile-NAME`. */
+/**
+ * Matches the name of a Dockerfile or a Containerfile. The first group captures NAME in `NAME.Dockerfile`, and the
+ * second in `Dockerfile.NAME` or `Dockerfile-NAME`. The long list excludes files such as `Dockerfile.md` and
+ * `Dockerfile.bak`.
+ */
 export const DOCKERFILE_NAME =
   /^(?:(.+)\.)?(?:docker|container)file(?:[._-](?!(?:.*\.)?(?:dockerignore|md|j2|tm?pl|template|in|bak|old|orig|[jt]s|go|py|rb|sh|ya?ml)$)(.+))?$/i
 
@@ -27,11 +34,17 @@ const MAX_FOLDERS = 2000
 /** These hold the code of others, or programs that only illustrate something. */
 const FOREIGN_FOLDER = /^(?:node_modules|vendor|third[-_]party|venv|site-packages|examples?|samples?)$/
 
-/** Asking whether an entry is a folder is the main cost, and a name such as `main.go` spares that. */
+/**
+ * Matches names such as `main.go`, which are taken for files without asking. Asking whether an entry is a folder is the
+ * main cost.
+ */
 const SOURCE_FILE =
   /\.(?:[cm]?[jt]sx?|go|py|rb|rs|java|kt|cs|php|[ch](?:pp)?|s?css|html|md|txt|json|ya?ml|xml|png|jpe?g|svg)$/
 
-/** The CI folders, such as `.github`, are listed together with the folder that has them. */
+/**
+ * Whether the search enters the folder. It skips hidden ones except `.docker`. The files in CI folders such as
+ * `.github` are still found, because they are listed together with the folder above.
+ */
 const isSearched = (files: FileTree, folder: string): boolean => {
   const name = baseName(folder)
   return name.startsWith('.') ? name === '.docker' : !FOREIGN_FOLDER.test(name) && !isTestData(files, folder)

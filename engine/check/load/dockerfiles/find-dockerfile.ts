@@ -1,6 +1,12 @@
 /**
- * Finds the Dockerfile that builds an image. For `registry.example/shop/web:1`, it is the one that the pipeline builds under the name `web`, or else
- * the one that a Compose file builds so, or else one such as `code/web/Dockerfile` or `web.Dockerfile`. If several fit equally well, there is none.
+ * Finds the Dockerfile that builds an image. For `registry.example/shop/web:1`, it takes the first of these:
+ *
+ * 1. the one that the pipeline builds under the name `web`;
+ * 2. the one that a Compose file builds under that name;
+ * 3. one whose path has that name, such as `code/web/Dockerfile` or `web.Dockerfile`.
+ *
+ * A build with the full name of the image comes before all three. If several Dockerfiles fit equally well, none is
+ * chosen.
  */
 
 import { allContainers } from '../../../api/pod-template.ts'
@@ -52,13 +58,16 @@ const startOfPath = (folder: string): string => (isStartOfPath(folder) ? folder 
 const searchedFolderOf = (files: FileTree, folder: string): string | undefined =>
   workTreeRootOf(files, folder, isStartOfPath) ?? (startOfPath(folder) === '.' ? '.' : undefined)
 
-/** `Dockerfile.prod` is another Dockerfile for the program of its folder. */
+/** Matches the suffixes that name no program. `Dockerfile.prod` is another Dockerfile for the program of its folder. */
 const VARIANT = /^(?:prod(?:uction)?|release|staging|k8s|kubernetes|ci|alpine|slim|distroless|multistage)$/i
 
-/** `web/docker/Dockerfile` belongs to `web`. */
+/** Matches the folders that name no program. `web/docker/Dockerfile` belongs to `web`. */
 const PACKAGING_FOLDER = /^(?:\.?docker|build|container|deploy|src)$/i
 
-/** A Dockerfile in the root has the names of the repository. */
+/**
+ * Returns the names of the image that the path suggests: `web` for `web.Dockerfile` or `web/Dockerfile`. A plain
+ * Dockerfile in the root gets the names of the repository (`projects`).
+ */
 function namesOfDockerfile(file: string, root: string, projects: readonly string[]): readonly string[] {
   const [, prefix, suffix] = DOCKERFILE_NAME.exec(baseName(file))!
   const own = prefix ?? suffix
@@ -132,17 +141,22 @@ function readDockerfile(files: FileTree, image: string, { file, target }: ImageB
   return stage && withoutTagAndDigest(stage.base) !== image ? { file, text, stage } : undefined
 }
 
-/** A folder such as `nginx` or `redis` builds on the image of that name. */
+/**
+ * Whether the repository may build this image. An official name such as `nginx` is excluded, because a folder with that
+ * name usually builds on the official image.
+ */
 const mayBeOwnImage = (image: string): boolean =>
   /^\w[\w.-]*$/.test(baseName(image)) && !OFFICIAL_NAMES.includes(baseName(image))
 
 type DockerfileOfImage = (image: string) => FoundDockerfile | undefined
 
 /**
- * Returns a function that serves the workloads which were loaded from one path. It searches a repository once, and only when it is asked for an image
- * that may be built there.
+ * Creates a finder, which is used in two steps. Given a path and the workloads that were loaded from it, it returns a
+ * function from an image to its Dockerfile. A repository is searched only once, and only when that function gets an
+ * image that may be built there.
  */
 export function dockerfileFinder(given: FileTree): (path: string, workloads: readonly Workload[]) => DockerfileOfImage {
+  // Reading these files must not mark them as deployed by Flux or Argo CD.
   const files = given.unrecorded ?? given
   const buildsOfRoot = memoizeByString((root) => buildsIn(files, root))
   return (path, workloads) => {

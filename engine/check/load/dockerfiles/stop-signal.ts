@@ -1,9 +1,14 @@
 /**
- * Decides whether a container's program is certain never to get SIGTERM. That happens if a shell stays PID 1: the kernel drops a signal for which PID 1
- * has no handler, and the shell passes none on. For example, `CMD node server.js` in an image that is based on Debian goes on until SIGKILL.
+ * Decides whether a container's program is certain never to get SIGTERM. That happens if a shell stays PID 1: the
+ * kernel drops a signal for which PID 1 has no handler, and the shell passes none on. For example, `CMD node server.js`
+ * in an image that is based on Debian goes on until SIGKILL.
  *
- * Measured with each shell as PID 1 (bash 5.2, BusyBox 1.35, and the dash of Debian 12). Debian's dash stays for every command without `exec`, also in
- * Debian 11 and 13. The other two replace themselves with the last command, but stay for a pipeline, a loop or `wait`.
+ * Whether a shell stays, or replaces itself with the program, was measured with each shell as PID 1 (bash 5.2, BusyBox
+ * 1.35, and the dash of Debian 12):
+ *
+ * - Debian's dash stays for every command without `exec`, also in Debian 11 and 13.
+ * - bash and BusyBox replace themselves with the last command, but stay for a pipeline, a loop or `wait`.
+ *
  * Left out: entrypoint scripts, and the base images that are not listed here.
  */
 import type { Container, PodSpec } from '../../../api/types.generated.ts'
@@ -30,23 +35,32 @@ function commandLineOf({ base, entrypoint, cmd = [] }: Stage, { args }: Containe
 /** Code that replaces the shell or handles signals, or that may run code which does: `exec`, `. ./env.sh`, `$START`. */
 const MAY_HAND_OVER = /\b(?:exec|trap|eval|source)\b|(?:^|[;&|({\n]|\b(?:do|then|else))\s*(?:\w+=\S*\s+)*(?:\.\s|"?\$)/
 
-/** The code ends with a pipeline, a loop or `wait`. Its quoted text has been removed. */
+/**
+ * Matches code that ends with a pipeline, a loop or `wait`, for which every shell stays PID 1. Remove its quoted text
+ * first.
+ */
 const KEEPS_ANY_SHELL = /(?:[^|]\|[^|;&]+|[;&]\s*(?:done|wait))[;\s]*$/
 
+/** Whether the command line has the form `sh -c CODE`, and that shell is certain to stay PID 1. */
 function staysPid1(stage: Stage, [program = '', flag = '', code = '']: readonly string[]): boolean {
   const shell = /^(?:(?:\/usr)?\/bin\/)?(sh|ash|bash|dash)$/.exec(program)?.[1]
   if (!shell || !/^-[eux]*c$/.test(flag) || code.trim() === '' || MAY_HAND_OVER.test(code)) return false
   if (/^(?:sh|dash)$/.test(shell) && hasDashAsShell(stage)) return true
+  // Quoted text, command substitutions and comments are removed, because a `|` in them is no pipeline of this shell.
   return KEEPS_ANY_SHELL.test(code.replace(/"[^"]*"|'[^']*'|\$\([^)]*\)|`[^`]*`|\s#.*/g, ' '))
 }
 
-/** A hook that does more than wait may stop the program itself. */
+/** Whether the container has a preStop hook that does more than sleep. Such a hook may stop the program itself. */
 function mayBeStoppedByHook({ lifecycle }: Container): boolean {
   const { exec, httpGet } = lifecycle?.preStop ?? {}
   const onlySleeps = /^(?:\S*sh -c )?(?:\S*\/)?sleep [\d.]+s?$/.test(exec?.command?.join(' ').trim() ?? '')
   return httpGet !== undefined || (exec !== undefined && !onlySleeps)
 }
 
+/**
+ * Whether it is certain that the program never gets SIGTERM. `stage` is the Dockerfile's stage that becomes the image.
+ * The answer is false if the Pod replaces the command, or if the program may be stopped in another way.
+ */
 export function neverGetsSigterm(stage: Stage, pod: PodSpec, container: Container): boolean {
   // In a shared process namespace, the shell is not PID 1, so the signal ends it.
   if (container.command?.length || pod.shareProcessNamespace || pod.hostPID) return false

@@ -28,12 +28,15 @@ export interface NamespaceContext {
 
 export type NamespacedManifests = Pick<Application, 'manifests' | 'installNamespace'>
 
-/** Each one costs a simulation. */
+/** The most namespaces to try. Each one costs a simulation. */
 const MAX_NAMESPACES = 4
 
 export const guessedNamespaceOf = ({ installNamespace }: NamespacedManifests): string => installNamespace ?? 'default'
 
-/** `db.shop`, also within `postgres://db-0.db.shop.svc:5432`. */
+/**
+ * Captures the Service and the namespace in an address such as `db.shop`, also within
+ * `postgres://db-0.db.shop.svc:5432`.
+ */
 const ADDRESS = /(?<![\w-])([a-z][a-z\d-]{0,62})(?=\.([a-z\d-]{1,63})(?:\.svc\b|(?![\w.-])))/g
 
 /** The objects whose fields may name a namespace. */
@@ -47,8 +50,8 @@ const namespacesInAddresses = (text: string, services: readonly string[]): reado
   [...text.matchAll(ADDRESS)].flatMap(([, service, namespace]) => (services.includes(service!) ? namespace! : []))
 
 /**
- * Each mention of a namespace in the objects: `metadata.namespace`, the namespace of a subject or a backend, or an address that begins with
- * the name of one of their Services.
+ * Lists each mention of a namespace in the objects: `metadata.namespace`, the namespace of an RBAC subject or a
+ * backend, or an address that begins with the name of one of their Services.
  */
 function mentionedNamespaces(manifests: readonly Manifest[]): readonly string[] {
   const services = namesOfKind(manifests, 'Service')
@@ -95,8 +98,9 @@ function expectedNamespaces(manifests: readonly Manifest[], guessed: string): re
 }
 
 /**
- * Whether a NetworkPolicy names the namespace as that of other applications. It may well hold an object of the files too, as `monitoring`
- * holds a dashboard, but nothing expects the rest of them there.
+ * Whether the namespace seems to be that of other applications: a NetworkPolicy names it, and nothing expects the
+ * application's own objects there. The files may still put a single object into it, such as a dashboard into
+ * `monitoring`.
  */
 export const isNamespaceOfPeers = (installed: NamespacedManifests, namespace: string): boolean =>
   peerNamespacesIn(indexManifests(installed.manifests)).includes(namespace) &&
@@ -115,7 +119,11 @@ function namespacesOfTargets(manifests: readonly Manifest[], context: NamespaceC
   ])
 }
 
-/** The most often named come first. One that looks like a misspelling of an earlier one, or of the guess, is taken for a mistake. */
+/**
+ * Returns the namespaces to try besides the guessed one, the most often named first. One that looks like a misspelling
+ * of the guess, or of a namespace that is named more often, is taken for a mistake and left out. The list is empty if
+ * no object is in the guessed namespace.
+ */
 export function otherNamespacesOf(installed: NamespacedManifests, context: NamespaceContext): readonly string[] {
   const { manifests } = installed
   const guessed = guessedNamespaceOf(installed)

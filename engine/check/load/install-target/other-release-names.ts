@@ -12,7 +12,7 @@ import type { Manifest } from '../../model/objects/manifest.ts'
 import { isReleaseName } from '../helm/release-name.ts'
 import { scalarFieldsIn } from '../prepare/dummy-value-guesses.ts'
 
-/** Each one costs a render and a simulation. */
+/** The most names to try. Each one costs a render and a simulation. */
 const MAX_NAMES = 2
 
 /** The names of the objects, and the values of the labels of their Pods. */
@@ -29,7 +29,10 @@ const wordsIn = (manifests: readonly Manifest[]): readonly string[] =>
     .flatMap(({ object }) => scalarFieldsIn(object))
     .flatMap(({ text }) => text.match(/[a-z\d-]+/g) ?? [])
 
-/** The most often implied come first. A misspelling of the guessed name is taken for a mistake. */
+/**
+ * Returns the names to try, the most often implied first. If the chart defines `shop-config`, a word `prod-config` that
+ * it does not define implies the name `prod`. A misspelling of the guessed name is taken for a mistake and left out.
+ */
 export function otherReleaseNamesOf(manifests: readonly Manifest[], guessed: string): readonly string[] {
   const defined = new Set(definedNames(manifests))
   const suffixes = [...defined].flatMap((name) => (name.startsWith(`${guessed}-`) ? name.slice(guessed.length) : []))

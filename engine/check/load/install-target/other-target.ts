@@ -17,7 +17,10 @@ export function withDefaultNamespace(
   return manifests.map((manifest) => withObject(manifest, inNamespace(manifest.object)))
 }
 
-/** A kustomization with charts is built again for each upgrade, and those objects go into the namespace too. */
+/**
+ * Makes the tool put the objects that it renders later into the namespace too. A kustomization with charts needs that,
+ * because it is built again for each upgrade.
+ */
 function deliveryIn(delivery: DeliveryTool, namespace: string | undefined): DeliveryTool {
   const { render } = delivery
   if (!render) return delivery
@@ -30,7 +33,11 @@ function deliveryIn(delivery: DeliveryTool, namespace: string | undefined): Deli
   }
 }
 
-/** A namespace or a release name that is stated stays as it is. The result has nothing left to vary. */
+/**
+ * Returns the application with the namespace and the release name of `target`. It replaces only what kubefold has
+ * guessed, so a namespace or a name that is stated stays as it is. An application that was moved is no longer marked as
+ * a guess.
+ */
 export function applicationAt(application: Application, target: InstallTarget): Application {
   const { isNamespaceGuessed, renderAt, copiedFromOthers = [], createdByPipeline, ...rest } = application
   const namespace = isNamespaceGuessed && target.namespace
@@ -70,5 +77,7 @@ export function isImplausibleMove(
   const namingOldNamespace = countIn(moved, guessedNamespaceOf(from))
   const namingNewNamespace = countIn(from, namespace)
   const hasNoObjectMoved = countIn(moved, namespace) === namingNewNamespace
+  // The move is implausible if more objects name the old namespace than the new one, or if some name the old one and
+  // the move has changed nothing.
   return namingOldNamespace > namingNewNamespace || (namingOldNamespace > 0 && hasNoObjectMoved)
 }

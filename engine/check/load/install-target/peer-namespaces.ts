@@ -30,8 +30,8 @@ function namespacesNamedBy({ namespaceSelector }: NetworkPolicyPeer): readonly s
 export const peerNamespacesIn = (index: ManifestIndex): readonly string[] => peersIn(index).flatMap(namespacesNamedBy)
 
 /**
- * The namespaces in which a rule looks for Pods that kubefold has put into the namespace `guessed`. A namespace is left out if the files have
- * a matching workload there too, because the rule may well be meant for that one.
+ * The namespaces in which a rule looks for Pods that kubefold has put into the namespace `guessed`. A namespace is left
+ * out if the files have a matching workload there too, because the rule may well be meant for that one.
  */
 export function namespacesWherePoliciesExpectPods(index: ManifestIndex, guessed: string): readonly string[] {
   return peersIn(index).flatMap((peer) => {

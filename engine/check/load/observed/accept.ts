@@ -54,13 +54,19 @@ function missingField(object: JsonObject, kind: string): string | undefined {
   return path && !isMap(value) && !isList(value) ? path.join('.') : undefined
 }
 
-/** `managedFields` is often half of an object, and only tells who has set a finalizer. */
+/**
+ * Drops `managedFields`, which is often half of an object. It is only needed to tell who has set a finalizer, so an
+ * object that is being deleted keeps it.
+ */
 function withoutUnusedManagers(sent: JsonObject): JsonObject {
   const { managedFields, ...metadata } = jsonMapAt(sent, 'metadata')
   return managedFields && !metadata.deletionTimestamp ? { ...sent, metadata } : sent
 }
 
-/** The API server allows a custom resource more levels than recursive code has room for. */
+/**
+ * Whether the value has more levels than kubefold's recursive code has room for. The API server allows that in a custom
+ * resource.
+ */
 const isTooDeep = (value: unknown, levelsLeft = DOCUMENT_DEPTH.max): boolean =>
   typeof value === 'object' &&
   value !== null &&
@@ -83,7 +89,8 @@ function decoded(sent: JsonObject, apiVersion: string, kind: string): JsonObject
 }
 
 /**
- * Returns what is wrong with the object, if it cannot be used. That text quotes none of its values.
+ * Returns the decoded object with its resource. If it cannot be used, the result is a text that says why, and that
+ * quotes none of its values.
  * @param resource By default, it is derived from the kind.
  */
 export function acceptObject(sent: JsonObject, resource?: ResourceName): ObservedObject | string {
@@ -94,13 +101,16 @@ export function acceptObject(sent: JsonObject, resource?: ResourceName): Observe
   const object = decoded(withoutUnusedManagers(sent), apiVersion, kind)
   if (typeof object === 'string') return `${kind} "${name}" ${object}`
   const metadata = jsonMapAt(object, 'metadata')
-  // Tools that anonymise a dump may remove it.
+  // Tools that anonymise a dump may remove the UID, so one is made up.
   const uid = metadata.uid ?? `${kind} ${metadata.namespace} ${name}`
   const complete = metadata.uid ? object : { ...object, metadata: { ...metadata, uid } }
   return { resource: resource ?? resourceOfKind(apiVersion, kind), object: complete as unknown as KubeObject }
 }
 
-/** The items of a list from the API server have no kind of their own. */
+/**
+ * Returns the items of a list. The API server sends them without a kind, so those of a `PodList` get the kind `Pod`
+ * here.
+ */
 export function itemsOf(list: JsonObject): readonly JsonObject[] {
   const kind = jsonTextAt(list, 'kind').replace(/List$/, '')
   const items = jsonListAt(list, 'items').map((item) => jsonMapAt(item))

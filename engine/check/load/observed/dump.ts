@@ -44,7 +44,10 @@ export const isDumpError = (thrown: unknown): thrown is DumpError => thrown inst
 
 const WRITE_AGAIN = 'Write the dump again, for example with `kubectl get all,events -A -o json`'
 
-/** The output of several commands may follow one another in a file. */
+/**
+ * Parses the JSON documents of a file, in which the output of several commands may follow one another. A document ends
+ * where a line that has only `}` is followed by one that begins with `{`.
+ */
 function jsonDocuments({ path, text }: DumpFile): readonly JsonValue[] {
   return text.split(/(?<=\n\})\s*\n(?=\{)/).map((part) => {
     try {
@@ -72,7 +75,11 @@ const isKubernetesDocument = (value: JsonValue): value is JsonObject =>
 const isObjectList = (document: JsonObject): boolean =>
   String(document.kind).endsWith('List') && (isList(document.items) || document.items === null)
 
-/** `kubectl cluster-info dump` also writes empty lists, into a folder with the name of their namespace. */
+/**
+ * Works out what an empty list shows to be absent. `kubectl cluster-info dump` writes such lists into a folder with the
+ * name of their namespace, so an empty `shop/pods.json` says that `shop` has no Pods. The result is empty if the file
+ * is not named for the list's kind.
+ */
 function emptyListLookups(list: JsonObject, path: string): readonly Lookup[] {
   const apiVersion = String(list.apiVersion)
   const kind = String(list.kind).replace(/List$/, '')
@@ -90,6 +97,10 @@ function hasKnownVersion(object: JsonObject): boolean {
   return kindOfObject(apiVersion, kind) !== undefined || !servedKind(resourceOfKind(apiVersion, kind))
 }
 
+/**
+ * Returns the objects of a document, and in `answered` the kinds and namespaces of which it has all objects. A single
+ * object shows no such thing, and nor does one page of a longer list, which has `metadata.continue`.
+ */
 function readDocument(document: JsonObject, path: string): Pick<Observation, 'objects' | 'answered'> {
   const items = isObjectList(document) ? itemsOf(document) : [document]
   const objects = items.filter(hasKnownVersion).map((item): ObservedObject => {
@@ -103,14 +114,20 @@ function readDocument(document: JsonObject, path: string): Pick<Observation, 'ob
   return { objects, answered: distinctBy(lists, lookupKey) }
 }
 
-/** A section also ends with the file, so that no text is searched twice. */
+/**
+ * Matches one container's log, and captures the container, the namespace, the Pod and the text. A section without its
+ * END line ends with the file, so that no text is searched twice.
+ */
 const LOG_SECTION =
   /^==== START logs for container (\S+) of pod ([^\s/]+)\/(\S+) ====\r?\n(.*?)(?:==== END logs for container[^\n]*|(?!.))/gms
 
 /** Without `--output-directory`, `kubectl cluster-info dump` prints the logs between its lists. */
 export const hasLogSections = (text: string): boolean => /^==== START logs for container /m.test(text)
 
-/** Undefined for binary data. A program may have written anything to its log, so a file with logs never counts as that. */
+/**
+ * Decodes a file of a dump. Undefined for binary data. A program may have written anything to its log, so a file with
+ * logs never counts as binary.
+ */
 export function dumpFileText(path: string, bytes: Uint8Array): string | undefined {
   if (isLogFile(path)) return strFromU8(bytes)
   const text = decodeText(bytes)
@@ -134,9 +151,10 @@ const isFromCluster = ({ object }: ObservedObject): boolean =>
   'status' in object || object.metadata.resourceVersion !== undefined
 
 /**
- * Throws a `DumpError`.
+ * Reads the objects and the logs of a dump, and masks their secrets. It throws a `DumpError` if a file is invalid, or
+ * if the files have no object that comes from a cluster.
  *
- * Ages are measured from the latest time that the dump mentions.
+ * A dump does not record when it was written, so ages are measured from the latest time that it mentions.
  *
  * @param readsLogs Whether to keep the logs in the files.
  */

@@ -22,14 +22,17 @@ type Mask = (text: string) => string
 
 const maskLines: Mask = (text) => maskCredentials(text.split('\n')).join('\n')
 
-/** A cause may quote a command line. */
+/** Masks what looks like a credential in the words of a `command` or of `args`, because a diagnosis may quote them. */
 function withoutCredentials(words: JsonValue): JsonValue {
   if (!isList(words) || !words.some((word) => /pass|pwd|secret|token|credential|key/i.test(String(word)))) return words
   const { args } = mapCredentials({ args: words }, false, () => MASK)
   return (args as readonly JsonValue[]).map((word) => (typeof word === 'string' ? maskLines(word) : word))
 }
 
-/** A termination message and the Event of a probe hold what a program has printed, and are read without `--logs`. */
+/**
+ * Masks what looks like a credential in the `message` of a terminated container or of a probe's Event. Such a message
+ * holds what a program has printed, and is read even without `--logs`.
+ */
 function withMaskedMessage(report: JsonValue): JsonValue {
   if (!isMap(report) || typeof report.message !== 'string') return report
   return { ...report, message: maskLines(report.message) }
@@ -62,7 +65,10 @@ function withMask(value: JsonValue, mask: Mask, isFreeText: boolean): JsonValue 
 
 const decoded = (value: JsonValue): string => (typeof value === 'string' && isBase64(value) ? textOfBase64(value) : '')
 
-/** `echo VALUE | base64` adds a newline by mistake, so the mask of a single line keeps it. */
+/**
+ * The mask for one value of a Secret. If the value is a single line that ends with a newline, the mask keeps that
+ * newline, so that the mistake of `echo VALUE | base64` can still be seen.
+ */
 const maskOfValue = (text: string): string => (/^[^\n]+\n$/.test(text) ? `${MASK}\n` : MASK)
 
 function secretWithoutValues({ data, stringData, ...secret }: JsonObject): JsonObject {

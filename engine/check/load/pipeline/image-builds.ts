@@ -23,6 +23,7 @@ interface WrittenBuild {
   readonly target: string | undefined
 }
 
+/** Matches text that may build an image, such as `docker build`, `buildah bud`, `$(DOCKER) build` or the name of kaniko. */
 const MENTIONS_BUILD =
   /(?:docker|podman|nerdctl|buildah|buildx|minikube|\bacr|[)}])(?: image)? (?:build|bud)\b|kaniko|build-push|docker_build/i
 
@@ -32,7 +33,7 @@ export const mentionsBuild = (text: string): boolean => MENTIONS_BUILD.test(text
 export const mayRecordBuild = ({ builds }: Reading, text: string): boolean =>
   builds !== undefined && mentionsBuild(text)
 
-/** A build whose Dockerfile or stage is not known is left out. */
+/** Adds one entry to `builds` for each name of the image. A build whose Dockerfile or stage is not known is left out. */
 export function recordBuild(call: Call, { images, context = '.', dockerfile, target }: WrittenBuild): void {
   const { builds, repository } = call.reading
   if (!builds || (target && knownText(target) === undefined)) return
@@ -55,8 +56,8 @@ build-context label annotation platform secret ssh network cache-from cache-to b
   )
 
 /**
- * The name of a builder, or a variable such as `$DOCKER` or `$CONTAINER_TOOL`. `unknowns.ts` marks a variable with those special
- * characters.
+ * Matches the name of a builder, or a variable such as `$DOCKER` or `$CONTAINER_TOOL`. `unknowns.ts` marks a variable
+ * whose value is not known with the private characters U+E000 to U+E002.
  */
 const BUILDER =
   /^(?:docker|podman|nerdctl|buildah|buildx|minikube|az)$|^\uE000\w*(?:docker|container|engine)\w*\uE001\uE002$/i
@@ -73,6 +74,7 @@ export function readBuildCommand(call: Call): void {
     const dockerfile = join(context, flagValue(parsed, 'f', 'dockerfile') ?? 'Dockerfile')
     return recordBuild(call, { images: flagValues(parsed, 'd', 'destination'), context, dockerfile, target })
   }
+  // The verb is the first operand in `docker build`, and the second in `docker buildx build`.
   const verb = parsed.operands.slice(0, 2).findIndex((word) => word === 'build' || word === 'bud')
   const contexts = parsed.operands.slice(verb + 1)
   // A second operand is the value of a flag that is not listed, and either may be the context.

@@ -1,8 +1,12 @@
 /**
- * Finds the names of the keys that objects read from ConfigMaps and Secrets, such as the `key` of a `secretKeyRef`. A Secret may have the
- * same word as a value, often as a placeholder. The name is then shown where a text calls it a key, and masked everywhere else.
+ * Keeps the name of a key readable in a report, even if a Secret has the same word as a value.
  *
- * A user may also write a password where the name of its key belongs. So a name counts only if it is a bare placeholder, such as `username`.
+ * Suppose that a Secret has the placeholder `password` as a value, and that a `secretKeyRef` reads the key `password`.
+ * Masking every copy of that value would also hide the name in a message about `key "password"`. So the name is shown
+ * where a text calls it a key, and masked everywhere else.
+ *
+ * A user may also write a real password where the name of its key belongs. So a name is shown only if it is a bare
+ * placeholder, such as `username`.
  */
 import { isByName } from '../../../links/edge.ts'
 import { edgesFrom } from '../../../links/table.ts'
@@ -17,6 +21,7 @@ const PLACEHOLDER =
 const isPlaceholder = (name: string): boolean =>
   /^[a-z]+(?:[._-][a-z]+)*$/i.test(name) && PLACEHOLDER.test(wordsOfName(name))
 
+/** Returns the keys that the objects read from ConfigMaps and Secrets, as far as their names are such placeholders. */
 export function referencedKeysIn(manifests: readonly Manifest[]): readonly string[] {
   const edges = manifests.flatMap(({ object }) => edgesFrom(object)).filter(isByName)
   return unique(edges.flatMap(({ keys = [] }) => keys.map(({ value }) => value))).filter(isPlaceholder)

@@ -30,7 +30,10 @@ export const liveFailureFindings = ({ health }: ClusterSnapshot, manifests: read
       : []
   })
 
-/** Undefined if the cluster has none of the objects yet. */
+/**
+ * Sums up the health of the live objects for the report. The result is `ignored` if the snapshot has no record of their
+ * health, as one from a file does not. It is undefined if such a snapshot has none of the objects yet.
+ */
 export function liveHealthOf(snapshot: ClusterSnapshot, manifests: readonly Manifest[]): Report['liveHealth'] {
   const { health } = snapshot
   if (health) return { problems: health.failures.length, unread: health.unread }

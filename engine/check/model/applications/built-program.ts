@@ -1,6 +1,6 @@
 /**
- * What a Dockerfile in the repository states about the program in an image. For example, with `FROM debian` and `CMD ./migrate && ./server`, the shell
- * stays PID 1, and the server never gets SIGTERM.
+ * What a Dockerfile in the repository states about the program in an image. For example, with `FROM debian` and
+ * `CMD ./migrate && ./server`, the shell stays PID 1, and the server never gets SIGTERM.
  */
 
 /** A Dockerfile that a Compose file or the pipeline builds under a name. */

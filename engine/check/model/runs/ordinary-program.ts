@@ -1,9 +1,10 @@
 /**
- * What a program may do if nothing describes it.
+ * Says what the program in an image may do if nothing describes it. Any program within these bounds is called ordinary.
  *
- * The plain stand-in is a perfect program: it starts at once, calls nothing, costs almost nothing and exits at once on SIGTERM. A release
- * without a readiness probe loses no request with such a program, and many with a real one. So whatever no image rule states is a
- * variable. Checks, the library's `verify`, the course's promises and `kubefold risks` take its values from this table.
+ * The plain stand-in, which runs in place of such an image, is a perfect program: it starts at once, calls nothing,
+ * costs almost nothing and exits at once on SIGTERM. A release without a readiness probe loses no request with such a
+ * program, and many with a real one. So whatever no image rule states is also tried with the values of
+ * `ORDINARY_PROGRAM`. Checks, the library's `verify`, the course's promises and `kubefold risks` all use that table.
  */
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import { type Millis, minutes, seconds } from '../../../std/time.ts'
@@ -12,7 +13,10 @@ import { type Millis, minutes, seconds } from '../../../std/time.ts'
 export const ORDINARY_PROGRAM = {
   /** The time until a server listens, and the time for which an init container or a Job runs. */
   startup: seconds(5),
-  /** The time of a Job for an expectation that Pods wait for it. It outlasts the usual timeouts of such a wait. */
+  /**
+   * The time for which a Job runs if an expectation says that Pods wait for it. It outlasts the usual timeouts of such
+   * a wait.
+   */
   longJob: minutes(10),
   /** The milliseconds of CPU time that one request costs. */
   requestCpu: 2,
@@ -34,7 +38,10 @@ export interface Program {
   readonly name: string
   /** The fields with which a new image rule selects it. */
   readonly scope: { readonly match: string; readonly container?: string }
-  /** The user's rule, if it matches every version of the image. Only the first matching rule applies, so a further fact belongs in that one. */
+  /**
+   * The user's rule, if it matches every version of the image. Only the first matching rule applies, so a further fact
+   * belongs in that one.
+   */
   readonly rule: ImageRule | undefined
   /** That rule or its Dockerfile says what it does on SIGTERM. */
   readonly hasStatedShutdown: boolean
@@ -42,7 +49,10 @@ export interface Program {
   readonly runsToCompletion: boolean
 }
 
-/** One way in which a program may differ from the plain stand-in. */
+/**
+ * One way in which a program may differ from the plain stand-in, such as "`web` takes 5s to start". It has nothing to
+ * do with the facts that `reduce` takes.
+ */
 export type ProgramFact = { readonly program: Program } & (
   | { readonly type: 'startup'; readonly time: Millis }
   | { readonly type: 'request-cpu'; readonly cpu: Millis }
@@ -62,9 +72,12 @@ export type ProgramFact = { readonly program: Program } & (
 export type CallFact = Extract<ProgramFact, { readonly type: 'call' }>
 
 export interface CallCircumstances {
-  /** For a call that the steps introduce, the configurations that name it (`engine/images/stand-in/configuration.ts`). */
+  /**
+   * For a call that the steps introduce, the versions of the container that name it. Each number is a hash of the
+   * container's configuration (`engine/images/stand-in/configuration.ts`).
+   */
   readonly onlyIn?: readonly number[]
-  /** For any other call, the configurations from which the steps have removed it. */
+  /** For any other call, the versions from which the steps have removed it. */
   readonly exceptIn?: readonly number[]
   /** The other container of the Pod that serves it, if nothing declares that port. */
   readonly sidecar?: { readonly container: string; readonly port: number }

@@ -1,17 +1,21 @@
 /**
- * Who did what in a recorded run, and who waited for what. These are the acts and waits of `cluster/acts/act.ts`, with times that count
- * from the start of the run. Their fields have other names, because the report masks no secret under the keys `name` and `action`.
+ * Who did what in a recorded run, and who waited for what. An act is something that a part of Kubernetes has done, such
+ * as a controller creating a Pod, and a wait is a pause such as a back-off.
+ *
+ * These types mirror those of `cluster/acts/act.ts`, with times that count from the start of the run. They have `actor`
+ * and `does` in place of `name` and `action`, because the report masks no secret under those two keys.
  */
 import type { Action, Actor, WaitReason } from '../../../cluster/acts/act.ts'
 import type { Millis } from '../../../std/time.ts'
 
+/** The component that acts or waits, and the object that this concerns. */
 export interface Involvement {
   readonly role: Actor['role']
   /** The name of the controller, or the node of a kubelet. */
   readonly actor: string
   /** The kind of the object that is concerned. */
   readonly kind: string
-  /** That of a Pod or a node is the label of its track in the frames. */
+  /** The name of that object. For a Pod or a node, it is the label under which the frames of the run have its states. */
   readonly label: string
 }
 
@@ -22,7 +26,10 @@ export interface RecordedAct extends Involvement {
 
 export interface RecordedWait extends Involvement {
   readonly reason: WaitReason
-  /** The ends of the countdown. A wait without one has `NO_DEADLINE` as its `until`. */
+  /**
+   * `since` and `until` are the start and the end of the countdown. A wait without one has `NO_DEADLINE` as its
+   * `until`.
+   */
   readonly since: Millis
   readonly until: Millis
   /** When the actor was first seen to wait, which may be after `since`. */

@@ -13,22 +13,28 @@ export interface RunCause {
   readonly type: Cause['type'] | IncidentCause['cause']['type'] | ReportedName
   /** The object to change: the Deployment, and not its Pod. */
   readonly object?: ObjectReference | undefined
-  /** It need not exist yet. */
+  /** The field of `object` to change. It need not exist yet. */
   readonly field?: FieldPath | undefined
-  /** The run only suggests it. */
+  /** The run suggests this cause, but does not prove it. */
   readonly isLikely?: boolean
   readonly sentence: Sentence
   /** The start of `sentence` that a heading must keep, if that is more than its first sentence. */
   readonly gist?: Sentence | undefined
   /** What `object` does, in a few words for the drawing. Without it, the drawing shows the value of `field`. */
   readonly effect?: Sentence | undefined
-  /** Neither this advice nor the remedies below have been tried. */
+  /**
+   * Advice on how to remove the cause. Neither this advice nor the changes that the fields below propose have been
+   * tried.
+   */
   readonly cure?: Sentence | undefined
   /** The part of `cure` that no edit or remedy stands for, and that therefore still holds when those have failed. */
   readonly furtherCure?: Sentence
-  /** It selects remedies of the catalogue. */
+  /** The same cause as an outage. It selects the remedies to try, such as a second replica (`fixes/remedies/`). */
   readonly outage?: IncidentCause
-  /** How many replicas `object` needs. That is no edit, because the catalogue withholds replicas from some workloads. */
+  /**
+   * How many replicas `object` needs. This is not among the `edits`, because the remedies refuse to add replicas to
+   * some workloads.
+   */
   readonly enoughReplicas?: number | undefined
   /** Alternative sets of edits, the likeliest first. */
   readonly edits?: readonly (readonly Edit[])[] | undefined

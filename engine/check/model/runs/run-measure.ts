@@ -25,8 +25,9 @@ const mayBeWrong = ({ number, threshold }: MeasuredValue): boolean =>
   number !== undefined && !(threshold && isWithin(number, threshold))
 
 /**
- * Undefined if the property has no number, or broke although its numbers were within their thresholds. If it never broke, the
- * number with the English label `preferred` comes first.
+ * Returns the number to plot for one expectation, with its values over the run. If the expectation never broke, that is
+ * the number with the English label `preferred`, or else its first. Undefined if it has no number, or broke although
+ * its numbers were within their thresholds.
  */
 export function measureOf({ changes }: PropertyTrack, preferred?: string): Measure | undefined {
   const numbers = changes.flatMap(({ state }) => state.values).filter(({ number }) => number !== undefined)

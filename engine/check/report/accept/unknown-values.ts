@@ -57,7 +57,10 @@ function canBeTried({ usage, functions, target }: ValueUse): boolean {
   return !isReadAsText || target !== undefined
 }
 
-/** Whether a use reads the value at the path `unknown`. For `image.tag`, `toYaml .Values.image` does, but `if .Values.image` does not. */
+/**
+ * Whether a use reads the value at the path `unknown`. For `image.tag`, `toYaml .Values.image` does, but
+ * `if .Values.image` does not. A use is one place at which a template reads a value.
+ */
 function readsValueAt(unknown: ValuePath, { path, usage }: ValueUse): boolean {
   const isOnSamePath = unknown.every((key, at) => [key, ANY_KEY, undefined].includes(path[at]))
   const onlyTestsEnclosingMap = path.length < unknown.length && ['tested', 'ranged', 'required'].includes(usage.type)
@@ -73,7 +76,10 @@ function valuesForBranches({ usage }: ValueUse, isNumber: boolean): readonly Jso
   )
 }
 
-/** A value that differs from the current one, and those for the branches. There are none if trying could miss a branch. */
+/**
+ * Returns a value that differs from the current one, such as `x1.2` for the text `1.2`, and the values that lead into
+ * other branches. There are none if trying could miss a branch.
+ */
 function valuesToTry(current: unknown, uses: readonly ValueUse[]): readonly JsonValue[] {
   if (current === undefined || typeof current === 'object' || !uses.every(canBeTried)) return []
   const isNumber =
@@ -139,7 +145,10 @@ function changesBetween(manifests: readonly Manifest[], others: readonly Manifes
   })
 }
 
-/** Varies the unknowns of all doubts together, because one condition may read several. Returns undefined if they cannot be tested. */
+/**
+ * Renders the chart with other values in place of the unknown ones, and returns what changes in its objects. It varies
+ * the unknowns of all doubts together, because one condition may read several. Undefined if they cannot be tested.
+ */
 export function changesByUnknowns({ release, doubts = [] }: Application): Changes | undefined {
   const isNameUnknown = doubts.some(({ reach }) => reach?.isReleaseName)
   if (!release || (isNameUnknown && mayDecideByName(release.files))) return undefined
