@@ -1,4 +1,13 @@
-/** Writes the model as image rules, one for each image and name of a container. Each includes the user's own rule, which it hides. */
+/**
+ * Turns what kubefold has inferred about an application into image rules, which tell the simulation how each container behaves.
+ *
+ * Suppose that the container `web` has the image `shop/web:2`, and that its variables show that it calls `http://api/`. It gets a rule that
+ * matches `shop/web:*` and the container `web`, and whose `paths` say that each request, except those of the probes, makes that call. The
+ * rule for a database says in `keepsData` where its data is.
+ *
+ * A member is one container of a workload. The members with the same image and the same container name share one rule. Only the first rule
+ * that matches a container applies, so a generated rule hides the user's own, and therefore includes what that one says.
+ */
 import { traitsOf } from '../../images/products/traits.ts'
 import { type ImageReference, parseImage, withoutTagAndDigest } from '../../images/registry/image-reference.ts'
 import type { ImageRule, StatedTraits } from '../../images/registry/image-settings.ts'
@@ -18,25 +27,30 @@ import { UNKNOWN_DIRECTORY } from './state.ts'
 export interface Inferred {
   /** The calls that need a rule. */
   readonly calls: readonly WorkingCall[]
+  /** Where each member keeps data, if it keeps any. */
   readonly stores: ReadonlyMap<Member, DataStore | undefined>
+  /** Set for a member whose replicas work only while a majority of them is up. */
   readonly quorums: ReadonlyMap<Member, Quorum | undefined>
 }
 
 export interface ModelRules {
   readonly containers: ReadonlyMap<Member, ModelContainer>
+  /** The rules as a user would write them under `images`, with the most specific pattern first. */
   readonly images: readonly JsonObject[]
-  /** The calls that only some of the containers with one rule make. */
+  /** The calls that were left out, because only some of the containers that share a rule make them. */
   readonly unshared: readonly WorkingCall[]
 }
 
 const referenceOf = ({ spec }: Member): ImageReference => parseImage(spec.image!) as ImageReference
 
+/** The traits that the user's rules state. A trait, such as `keepsData`, describes an image without changing how it runs. */
 function statedTraitsOf({ spec }: Member, userRules: readonly ImageRule[]): StatedTraits {
   const { keepsData, needsQuorum, mustBeSingle, user } = traitsOf(spec, userRules).stated
   const traits = Object.entries({ keepsData, needsQuorum, mustBeSingle, user })
   return Object.fromEntries(traits.filter(([, value]) => value !== undefined))
 }
 
+/** The traits that were inferred for all of `members`. `keepsData` is the directory of the data, or `true` if that is not known. */
 function inferredTraitsOf(members: readonly Member[], { stores, quorums }: Inferred): StatedTraits {
   const [store] = members.map((member) => stores.get(member))
   const isStore = store && members.every((member) => stores.get(member))
@@ -47,7 +61,10 @@ function inferredTraitsOf(members: readonly Member[], { stores, quorums }: Infer
   }
 }
 
-/** A rule applies its calls to all of its containers, so each that may get a request must make them. */
+/**
+ * The calls that a shared rule may contain. A rule applies its calls to all of its containers, so a call is kept only if each member either
+ * makes it or is unaffected. A member is unaffected if it is in the caller's namespace and no Service sends it requests.
+ */
 function sharedCalls({ world }: Application, members: readonly Member[], calls: readonly WorkingCall[]) {
   const makes = (member: Member, url: string): boolean => calls.some((one) => one.from === member && one.url === url)
   const isUnaffected = ({ owner }: Member, { from }: WorkingCall): boolean =>
@@ -55,15 +72,20 @@ function sharedCalls({ world }: Application, members: readonly Member[], calls: 
   return calls.filter((call) => members.every((member) => makes(member, call.url) || isUnaffected(member, call)))
 }
 
+/** The fields of a rule that the user has stated, such as `startup` or `paths./healthz`. Experiments do not guess or vary these. */
 function knownFieldsOf(member: Member, stated: JsonObject): readonly string[] {
   const { match: _match, container: _container, paths: _paths, ...others } = stated
   const paths = unique([...Object.keys(member.rule?.paths ?? {}), ...statedProbePaths(member)])
   return [...Object.keys(others), ...paths.map((path) => `paths.${path}`)]
 }
 
-/** A pattern without a tag or a digest also matches the references with one, so it comes after those. */
+/**
+ * Ranks the pattern of a rule: 0 if it has a digest, 1 if it has a tag, and 2 if it has neither. A pattern with neither also matches the
+ * references that have one, so it must come after their rules.
+ */
 const generalityOf = ({ match }: JsonObject): number => [/@/, /:[^/]*$/, /^/].findIndex((form) => form.test(`${match}`))
 
+/** Writes one rule for each pair of an image and a container name. What the user has stated wins over what was inferred. */
 export function rulesOf(application: Application, inferred: Inferred, userRules: readonly ImageRule[]): ModelRules {
   const { members: all } = application
   const byRepository = groupBy(all, (member) => referenceOf(member).repository)
@@ -73,7 +95,7 @@ export function rulesOf(application: Application, inferred: Inferred, userRules:
   for (const members of groupBy(all, (member) => `${referenceOf(member).name} ${member.spec.name}`).values()) {
     const first = members[0]!
     const { repository, name } = referenceOf(first)
-    // A rule for every tag still applies after the next release.
+    // If the application uses only one tag of the image, the rule matches every tag, so that it still applies after the next release.
     const isOnlyTag = byRepository.get(repository)!.every((other) => referenceOf(other).name === name)
     const match = isOnlyTag ? `${withoutTagAndDigest(first.spec.image!)}:*` : first.spec.image!
     const own = members.flatMap((member) =>
@@ -81,13 +103,14 @@ export function rulesOf(application: Application, inferred: Inferred, userRules:
     )
     const calls = sharedCalls(application, members, own)
     unshared.push(...own.filter((call) => !calls.includes(call)))
-    // A program that the user has written cannot be copied, and a rule with only traits does not hide it.
+    // `defined` means that the user has written a program that simulates the image. That program cannot be copied into this rule, so the
+    // rule gets only traits, which do not hide it.
     const isDefined = first.rule?.defined !== undefined
     const paths = isDefined ? undefined : pathsOf(members, unique(calls.map(({ url }) => url)))
     const scope = { match, container: first.spec.name }
     const stated = { ...scope, ...(!isDefined && first.rule), ...statedTraitsOf(first, userRules), ...scope }
     const isModelled = isDefined || (!paths && members.some(({ isStandIn }) => !isStandIn))
-    // A rule without any other field would ask for a stand-in.
+    // A rule with nothing but `match` and `container` would ask for a stand-in. `keepsData: false` prevents that for a modelled image.
     const traits = { ...(isModelled && { keepsData: false }), ...inferredTraitsOf(members, inferred) }
     const rule = writtenRule({ ...scope, ...traits, ...stated, ...(paths && { paths }) })
     for (const member of members) {

@@ -1,6 +1,10 @@
 /**
- * Merges the bugs of a chart that have the same cause, so that each cause is reported once. A `Bug` is a failure with
- * the fewest changes to the values or the release name that show it.
+ * Merges the bugs that `--search-values` has found in a chart, so that each cause is reported once.
+ *
+ * A `Bug` is a failure, together with the fewest changes to the values or the release name that show it. Suppose that a long release name
+ * makes the names of two Services invalid. The search finds two bugs, and the report gets one finding, whose details mention the other.
+ *
+ * `mergedBugs` sorts the bugs, the most severe first, and puts each into the first group whose first bug has the same cause.
  */
 
 import { missingObjectRule } from '../findings/cluster/missing-object.ts'
@@ -29,6 +33,7 @@ function invalidValueOf(finding: Finding): string | undefined {
 /** The length of the release name that the bug needs, or 0. */
 const nameLengthOf = ({ changes }: Bug): number => candidateOf(changes).releaseName?.length ?? 0
 
+/** The paths of the values that the bug needs changed, as one text that can be compared: `ingress.enabled,service.type`. */
 const changedPathsOf = ({ changes }: Bug): string =>
   candidateOf(changes)
     .overrides.map(({ path }) => path.join('.'))
@@ -36,8 +41,8 @@ const changedPathsOf = ({ changes }: Bug): string =>
     .join()
 
 /**
- * The same settings make one template fail in several ways, or several templates in one way. Further settings on top of
- * those that already fail only show another symptom.
+ * Whether two errors come from the same settings, and either lie in one template or have the same message. The settings count as the same
+ * if both bugs change the same paths, or if `later` only adds changes to those of `first`, which then merely show another symptom.
  */
 function isSameRejection(first: Bug, later: Bug): boolean {
   const firstFinding = first.failure.finding
@@ -52,8 +57,16 @@ function isSameRejection(first: Bug, later: Bug): boolean {
 }
 
 /**
- * Whether two bugs have one cause. All bugs that need a long release name do, and so do an invalid name and the
- * references to it.
+ * Whether `later` belongs to the group of `first`. With any rules, it does if:
+ * - both need a long release name;
+ * - both are at one place and change the same paths, and `later` is only a suggestion;
+ * - `isSameRejection` holds.
+ *
+ * With the same rule, it also does if:
+ * - their failures have the same key, or the rule is reported only once for a chart;
+ * - `later` has all changes of `first`, and is about the same invalid value or missing object, or about another object at the same place.
+ *   An example is an invalid name and the references to it;
+ * - the same line fails with the same message, apart from the values in it.
  */
 function haveSameCause(first: Bug, later: Bug): boolean {
   if (nameLengthOf(first) > 0 && nameLengthOf(later) > 0) return true
@@ -100,7 +113,10 @@ const RARE_NAME: Doubt = {
   hasEvidence: true,
 }
 
-/** The finding with the severity that its evidence supports. */
+/**
+ * The finding of a bug, with a doubt if the values may be a misuse of the chart or if it needs a long release name. A doubt turns an error
+ * into a warning.
+ */
 export function gradedFinding(bug: Bug): Finding {
   const { finding } = bug.failure
   if (bug.grade === 'suggestion') return withDoubts(finding, [MAY_BE_MISUSE])
@@ -109,6 +125,7 @@ export function gradedFinding(bug: Bug): Finding {
 
 const severityRank = (bug: Bug): number => ['error', 'warning', 'note'].indexOf(gradedFinding(bug).severity)
 
+/** Puts first a finding that was an error before `gradedFinding` added its doubts. */
 const rejectionRank = ({ failure }: Bug): number => (failure.finding.severity === 'error' ? 0 : 1)
 
 const byErrorsThenFewestChanges = (a: Bug, b: Bug): number =>
@@ -118,8 +135,8 @@ const byErrorsThenFewestChanges = (a: Bug, b: Bug): number =>
   nameLengthOf(a) - nameLengthOf(b)
 
 /**
- * Represents each cause by its error with the fewest changes. The position in the source breaks ties, because the order
- * of the search may vary.
+ * Returns one bug for each cause: the most severe one, and among those the one with the fewest changes. The position in the source breaks
+ * ties, because the order of the search may vary.
  */
 export function mergedBugs(bugs: readonly Bug[]): readonly Bug[] {
   const groups: Bug[][] = []

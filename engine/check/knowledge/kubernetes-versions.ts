@@ -2,11 +2,21 @@
  * Reads the table from which `kubefold check` knows how the API differs between Kubernetes versions.
  * `scripts/generate/kubernetes-versions.ts` writes the table, and an entry is parsed when it is first needed.
  *
- * A history has one `Availability` for each minor version, from the oldest on. A kind is `HISTORY TYPE DEPRECATED
- * REMOVED`. A type has a token for each field, `name:TYPE:HISTORY:GATE`, where `name!` is required and an omitted
- * history means always. TYPE is a scalar, the name of a type, `[TYPE` for a list or `{TYPE` for a map. A type lists all
- * of its fields only if the simulated API server may never see it; otherwise it lists those that differ or lead to a
- * difference.
+ * The table is made of histories. A history has one character for each minor version, from the oldest on: `-` for absent, `g` for off by
+ * default, `+` for available, and `d` for deprecated. So `--g++` appeared in the third version behind a feature gate, and has been on since
+ * the fourth.
+ *
+ * The entry of a kind has its history and the name of its type, and then the minor versions that deprecated and removed it, if any:
+ *
+ *     ++------- flowcontrol.v1beta3.FlowSchema 29 32
+ *
+ * The entry of a type has one token for each field, in the form `name:TYPE:HISTORY:GATE`:
+ *
+ *     containers!:[core.v1.Container hostUsers:boolean:ggg++++++:UserNamespacesSupport
+ *
+ * A `!` marks a required field, and a field without a history exists in all versions. TYPE is a scalar, the name of a type, `[TYPE` for a
+ * list or `{TYPE` for a map. A type lists all of its fields only if the simulated API server may never see it. Otherwise it lists those
+ * that differ between versions, and those that lead to such a field.
  */
 import { lazy, lazyTable } from '../../std/cache.ts'
 import { getOwn } from '../../std/own.ts'
@@ -17,6 +27,7 @@ export interface FieldAvailability {
   readonly type: string
   readonly history: AvailabilityByVersion
   readonly isRequired: boolean
+  /** The feature gate that switches the field on, if it has one. */
   readonly gate: string | undefined
 }
 
@@ -37,7 +48,7 @@ export const allKinds = lazy((): readonly KindAvailability[] =>
 
 const TYPES: Readonly<Record<string, string>> = generated.types
 
-/** Null for a scalar, and for a type in which nothing differs. */
+/** The fields that the table lists for a type such as `core.v1.PodSpec`. Null for a scalar, and for a type in which nothing differs. */
 export const fieldsOf = lazyTable((type: string): ReadonlyMap<string, FieldAvailability> | null => {
   const tokens = getOwn(TYPES, type)?.match(/\S+/g)
   if (!tokens) return null
@@ -51,11 +62,11 @@ export const fieldsOf = lazyTable((type: string): ReadonlyMap<string, FieldAvail
 
 const ENUMS: Readonly<Record<string, Readonly<Record<string, AvailabilityByVersion>>>> = generated.enums
 
-/** The values of a field such as `core.v1.Toleration.operator`. */
+/** The history of each value of a field such as `core.v1.Toleration.operator`. An empty one means that all versions have the value. */
 export const enumOf = (field: string): Readonly<Record<string, AvailabilityByVersion>> | undefined =>
   getOwn(ENUMS, field)
 
 const GATES: Readonly<Record<string, AvailabilityByVersion>> = generated.gates
 
-/** Only for the gates of `VALUE_RULES`. */
+/** The history of a feature gate. The table has only the gates that `VALUE_RULES` in `value-rules.ts` names. */
 export const gateAvailability = (gate: string): AvailabilityByVersion => getOwn(GATES, gate)!

@@ -1,4 +1,13 @@
-/** Pairs each application with its old revision, so that a moved folder is not mistaken for a deletion. */
+/**
+ * Pairs each application with its old revision for `--base`, so that a moved folder is not mistaken for a deletion.
+ *
+ * Suppose that a change moves `apps/web` to `services/web`. The paths differ, but both declare the Deployment `web`, so they become a pair,
+ * and the change is checked as an upgrade.
+ *
+ * Two applications can be a pair only if they have the same environment and the same GitOps object. An environment is the real cluster that
+ * they go to, such as staging. A GitOps object is the Flux or Argo CD object that deploys them (`deployedBy`). Either may be absent in
+ * both.
+ */
 import { groupBy } from '../../../std/group-by.ts'
 import { objectLinkKey } from '../../load/files/links.ts'
 import type { Application } from '../../model/applications/application.ts'
@@ -10,9 +19,9 @@ import type { Manifest } from '../../model/objects/manifest.ts'
 export interface ApplicationPair {
   readonly before: Application | undefined
   readonly after: Application | undefined
-  /** The name of its environment in the new revision, if that still has the environment. */
+  /** The name of its environment. If the change renames that environment, this is the new name. */
   readonly environment: string | undefined
-  /** The base may have it too, in a part that could not be built. */
+  /** For an application that seems to be added: the old revision may have it too, in a part that could not be built. */
   readonly mayBeInBase?: true
   /** For a removed application, the guess that its GitOps object is deleted from the cluster. */
   readonly removalGuess?: Guess | undefined
@@ -21,7 +30,7 @@ export interface ApplicationPair {
 /** Higher is better. Zero means that the two cannot be paired. */
 type Score<Item> = (before: Item, after: Item) => number
 
-/** Pairs the best matches first. The result maps items of `after` to those of `before`. */
+/** Pairs the items with the highest score first, and uses each item at most once. The result maps items of `after` to those of `before`. */
 export function bestMatches<Item>(
   before: readonly Item[],
   after: readonly Item[],
@@ -40,6 +49,7 @@ export function bestMatches<Item>(
   return matches
 }
 
+/** Identifies an object in both revisions, as in `Deployment default/web`. */
 export const objectKey = (manifest: Manifest): string => objectLinkKey(manifest.object) ?? titleOf(manifest)
 
 /** Leaves out the objects that another application declares, and that were copied in because this one needs them. */
@@ -84,12 +94,14 @@ function renamedEnvironments(
  */
 function matchesAmong(before: readonly Application[], after: readonly Application[]): Map<Application, Application> {
   const keys = new Map([...before, ...after].map((one) => [one, new Set(ownManifests(one).map(objectKey))]))
+  // The share of objects that both have, from 0 to 1.
   const overlap: Score<Application> = (old, next) => {
     const oldKeys = keys.get(old)!
     const newKeys = keys.get(next)!
     return sharedCount(oldKeys, newKeys) / Math.max(oldKeys.size, newKeys.size, 1)
   }
-  // Releases of one chart share a path and are named by their position in kubefold.yaml, so shared objects count more than the name.
+  // The same path or name is enough for a pair. Releases of one chart share a path and are named by their position in kubefold.yaml, so
+  // among such candidates the shared objects decide, and the name only breaks a tie.
   const byPath: Score<Application> = (old, next) => {
     if (old.path !== next.path && old.name !== next.name) return 0
     const tieBreaker = old.name === next.name ? 0.01 : 0
@@ -106,15 +118,16 @@ function matchesAmong(before: readonly Application[], after: readonly Applicatio
 }
 
 /**
- * The added and the kept applications in their order, then the removed ones. A renamed Flux or Argo CD object is a removal and an
- * addition, as it is for its controller.
+ * Returns the added and the kept applications in their order, and then the removed ones. A renamed Flux or Argo CD object is a removal and
+ * an addition, as it is for its controller.
  */
 export function pairApplications(
   before: readonly Application[],
   after: readonly Application[],
 ): readonly ApplicationPair[] {
   const renamed = renamedEnvironments(before, after)
-  // Without an environment, only what a GitOps object deploys follows a rename, because the rename was detected from those objects.
+  // The environment of an old application under its new name. A change may also give a name to what had no environment. That applies only
+  // to the applications that a GitOps object deploys, because the rename was detected from those objects.
   const environmentOf = ({ environment, deployedBy }: Application): string | undefined =>
     renamed.has(environment) && (environment !== undefined || deployedBy) ? renamed.get(environment) : environment
   const old = groupBy(before, (one) => JSON.stringify([environmentOf(one), gitOpsObjectKeyOf(one)]))

@@ -1,4 +1,10 @@
-/** Expands the variables and functions of GNU Make in a recipe. What it cannot work out becomes an unknown. */
+/**
+ * Expands the variables and functions of GNU Make in a recipe, so that the checker can read the commands with which a Makefile deploys.
+ *
+ * With `CHART = charts/web`, the line `helm install web $(CHART) -f $(STAGE).yaml` gets `charts/web` for its first variable. Nothing
+ * defines `STAGE`, so it becomes an unknown, which is a marker in the text for a part that cannot be worked out (`unknowns.ts`). With
+ * `STAGE ?= dev`, it becomes an unknown that has the default `dev`.
+ */
 import { type Budget, spend } from '../../../std/budget.ts'
 import { baseName, join, parentOf } from '../../model/files/paths.ts'
 import { hasUnknown, overridable, unknown, unlessCredential, withDefaults } from './unknowns.ts'
@@ -11,9 +17,13 @@ export interface MakeVariable {
 
 export interface MakeScope {
   readonly variableOf: (name: string) => MakeVariable | undefined
+  /** The folder from which `abspath` and `realpath` resolve a relative path. */
   readonly folder: string
   readonly budget: Budget
-  /** The variables that are being expanded, and an empty name for each function. */
+  /**
+   * The variables that are being expanded, and an empty name for each function. It detects a variable that refers to itself, and its length
+   * is the depth of nesting.
+   */
   readonly expanding: readonly string[]
 }
 
@@ -24,10 +34,10 @@ export const withVariables = (scope: MakeScope, variables: ReadonlyMap<string, M
   variableOf: (name) => variables.get(name) ?? scope.variableOf(name),
 })
 
-/** A value that has already been expanded. */
+/** A variable whose value has already been expanded. Each `$` is doubled, so that expanding it again changes nothing. */
 export const literal = (text: string): MakeVariable => ({ text: text.replaceAll('$', '$$$$') })
 
-/** The index of the first `stop` outside brackets, or the end of the text. */
+/** The index of the first character outside brackets that is one of those in `stop`, or else the length of the text. */
 export function indexOutsideBrackets(text: string, stop: string, from = 0): number {
   let depth = 0
   for (let at = from; at < text.length; at++) {
@@ -46,6 +56,7 @@ function splitArguments(text: string): readonly string[] {
   return parts
 }
 
+/** The value of a variable. It is an unknown if the variable is not defined, refers to itself, or seems to hold a credential. */
 function expandVariable(scope: MakeScope, name: string): string {
   const variable = scope.variableOf(name)
   if (!variable || scope.expanding.includes(name)) return unknown(name)
@@ -55,8 +66,12 @@ function expandVariable(scope: MakeScope, name: string): string {
 
 const wordsOf = (text: string): readonly string[] => text.split(/\s+/).filter(Boolean)
 
+/**
+ * Expands `$(name text)`. Only as much of Make is modelled as it takes to find paths and names. For example, `sort`, `wildcard` and
+ * `firstword` return their argument unchanged, and a function that is not listed gives an unknown.
+ */
 function expandFunction(scope: MakeScope, name: string, text: string): string {
-  // The shell reader works out what the command prints.
+  // It becomes a command substitution of the shell, and the code that reads the recipe's commands works out what that prints.
   if (name === 'shell') return `$(${expandMake(scope, text)})`
   const parts = splitArguments(text)
   const argument = (at: number): string => expandMake(scope, parts[at] ?? '').trim()
@@ -70,8 +85,10 @@ function expandFunction(scope: MakeScope, name: string, text: string): string {
       return eachWord(1, (word) => expandMake(withValues([[argument(0), word]]), parts.slice(2).join(',')))
     case 'if':
       if (!hasUnknown(withDefaults(argument(0)))) return argument(argument(0) === '' ? 2 : 1)
+      // The condition is not known. With two branches, neither is the result. A single branch is assumed to be taken.
       return parts.length > 2 ? unknown('if') : argument(1)
     case 'or':
+      // In `$(or $(STAGE),dev)` with an unknown `STAGE`, the second argument is the default.
       return hasUnknown(argument(0)) ? overridable(parts[0]!, argument(1)) : argument(0) || argument(1)
     case 'strip':
     case 'sort':
@@ -81,6 +98,7 @@ function expandFunction(scope: MakeScope, name: string, text: string): string {
       return argument(0)
     case 'abspath':
     case 'realpath':
+      // A path that begins with `$` or with an unknown (`\uE000`) may be absolute already.
       return eachWord(0, (path) => (/^[$\uE000]/.test(path) ? path : join(scope.folder, path)))
     case 'dir':
       return eachWord(0, (path) => `${parentOf(withDefaults(path))}/`)
@@ -100,6 +118,7 @@ function expandFunction(scope: MakeScope, name: string, text: string): string {
   }
 }
 
+/** Expands what stands inside `$(…)`. A word that is followed by white space names a function, and anything else a variable. */
 function expandReference(scope: MakeScope, inside: string): string {
   if (scope.expanding.length > MAX_DEPTH) return unknown('')
   const inner = { ...scope, expanding: [...scope.expanding, ''] }
@@ -109,6 +128,7 @@ function expandReference(scope: MakeScope, inside: string): string {
     : expandVariable(scope, expandMake(inner, inside))
 }
 
+/** Replaces each `$(…)`, `${…}` and `$X` in the text with its value, and `$$` with `$`. */
 export function expandMake(scope: MakeScope, text: string): string {
   let result = ''
   let from = 0
@@ -117,6 +137,7 @@ export function expandMake(scope: MakeScope, text: string): string {
     const isBracket = next === '(' || next === '{'
     const end = isBracket ? indexOutsideBrackets(text, ')}', at + 2) : at + 1
     const value = next === '$' ? '$' : expandReference(scope, isBracket ? text.slice(at + 2, end) : next)
+    // Each reference costs a little, and more if it or its value is long. That stops variables that multiply each other's length.
     spend(scope.budget, 0.25 + (value.length + end - at) / 64)
     result += text.slice(from, at) + value
     from = end + 1

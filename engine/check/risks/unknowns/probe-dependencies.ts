@@ -1,4 +1,14 @@
-/** A probe that calls a dependency fails in every Pod at once when that dependency is slow. */
+/**
+ * Generates the experiments of `kubefold risks` for a probe that calls a dependency. Such a probe fails in every Pod at once when that
+ * dependency is slow.
+ *
+ * Suppose that `web` uses the database `db`, and that its liveness and readiness probes both request `/healthz`. If that path queries the
+ * database, a slow database makes the kubelet restart all Pods of `web`. The experiment slows down `db` for longer than the probe
+ * tolerates, and watches for those restarts.
+ *
+ * Manifests do not say what a path calls. Unless the user's image rule or traces say it, the experiment assumes the call, and the report
+ * asks "Does /healthz of web call db?". A `subject` is the application that is being examined.
+ */
 import { HEALTH_CHECK } from '../../../images/grpc-health.ts'
 import { productOf, wordsOf } from '../../../images/products/recognize.ts'
 import { toleranceOf } from '../../../kinds/core/pod/lifecycle.ts'
@@ -21,21 +31,23 @@ import {
 } from './containers.ts'
 import { connectOnlyFixes, type ProbeField, pathName, probedPathOf, restartWatch, secondsText } from './probes.ts'
 
+/** Something that a container calls. */
 interface Dependency {
   readonly name: string
   readonly url: string
-  /** Absent if it runs outside the input. */
+  /** The container that answers the call. Absent if the dependency runs outside the checked files. */
   readonly server?: SubjectContainer | undefined
   /** It is a database, a cache or a broker, which are what the health checks of frameworks test. */
   readonly isStore: boolean
 }
 
+/** A probe whose path calls a dependency, or is suspected of it. */
 interface Probed {
   readonly container: SubjectContainer
   readonly field: ProbeField
   readonly path: string
   readonly dependency: Dependency
-  /** Absent if the user or traces say that the path calls the dependency. */
+  /** The question that the report asks about the suspicion. Absent if the user or traces say that the path calls the dependency. */
   readonly condition?: RiskCondition
 }
 
@@ -57,6 +69,9 @@ const UNNAMED_DATABASE: Dependency = { name: 'its database', url: 'database.exam
 const callsOf = ({ model }: Subject, { workload, spec }: SubjectContainer): readonly ModelCall[] =>
   model.calls.filter(({ from, container }) => from === workload.model.workload && container === spec.name)
 
+/**
+ * Guesses what a probe would call: a database, a cache or a broker if the container uses one, and otherwise another workload that it calls.
+ */
 function likeliestDependencyOf(subject: Subject, container: SubjectContainer): Dependency | undefined {
   const dependencies = callsOf(subject, container)
     .filter(({ from, to }) => from !== to)
@@ -66,6 +81,7 @@ function likeliestDependencyOf(subject: Subject, container: SubjectContainer): D
   return store ?? dependencies.find(({ server }) => server)
 }
 
+/** What the path calls according to the container's image rule. Of several calls, one to a database, a cache or a broker is preferred. */
 function statedDependencyOf(subject: Subject, container: SubjectContainer, path: string): Dependency | undefined {
   const calls = jsonListAt(container.rule, 'paths', pathKeyFor(jsonKeysAt(container.rule, 'paths'), path), 'calls')
   const urls = calls.map((call) => (typeof call === 'string' ? call : jsonTextAt(call, 'url')))
@@ -73,11 +89,14 @@ function statedDependencyOf(subject: Subject, container: SubjectContainer, path:
   return dependencies.map((call) => dependencyOf(subject, call)).sort((one, other) => +other.isStore - +one.isStore)[0]
 }
 
-/** By convention these call nothing. Spring Boot leaves the dependencies out of `/actuator/health/readiness` too. */
+/**
+ * By convention, these paths and those of files call nothing. Spring Boot leaves the dependencies out of `/actuator/health/readiness` too.
+ */
 const SHALLOW_PATH = /(?:live|livez|liveness|ping|\/up|version|metrics|\/actuator\/health\/readiness|\.\w+)\/?$/i
+/** The paths that often test the program's dependencies. */
 const DEEP_PATH = /health|read(?:y|iness)|status/i
 
-/** Why the probe may call the dependency. */
+/** The reason to suspect that the probe calls the dependency, as a clause for the report. Undefined if there is no such reason. */
 function hintOf(container: SubjectContainer, field: ProbeField, path: string, to: Dependency): string | undefined {
   if (SHALLOW_PATH.test(path)) return undefined
   const readinessPath = probedPathOf(container, 'readinessProbe')
@@ -93,6 +112,7 @@ function hintOf(container: SubjectContainer, field: ProbeField, path: string, to
   return to.isStore && !isSeparate && DEEP_PATH.test(path) ? 'such a path often tests a database or a cache' : undefined
 }
 
+/** The dependency that one probe calls, as stated or else as guessed. Undefined if nothing suggests that it calls any. */
 function probedOf(subject: Subject, container: SubjectContainer, field: ProbeField): Probed | undefined {
   const path = probedPathOf(container, field)
   if (path === undefined) return undefined
@@ -104,7 +124,8 @@ function probedOf(subject: Subject, container: SubjectContainer, field: ProbeFie
   const dependency = productOf(container.spec)?.profile.state ? undefined : likeliestDependencyOf(subject, container)
   const hint = dependency && hintOf(container, field, path, dependency)
   if (!dependency || !hint) return undefined
-  // Nearly every server with a database has such a readiness path. Only that of Spring Boot is known to test it.
+  // The hint counts as evidence only for a liveness probe, or for the path of Spring Boot, which is known to test the database. Nearly
+  // every server with a database has a readiness path such as `/health`, so that alone shows little.
   const evidence = field === 'livenessProbe' || path === '/actuator/health' ? hint : undefined
   const caller = `${pathName(path)} of ${container.name}`
   const condition = questionAbout(
@@ -115,6 +136,7 @@ function probedOf(subject: Subject, container: SubjectContainer, field: ProbeFie
   return { container, field, path, dependency, condition }
 }
 
+/** The harm to watch for: restarts for a liveness probe, and a time without any ready Pod for a readiness probe. */
 function watchOf({ container, field, dependency }: Probed): ExpectationWatch {
   const { workload, name } = container
   const suspect = {
@@ -140,7 +162,10 @@ function watchOf({ container, field, dependency }: Probed): ExpectationWatch {
 /** A probe that tolerates a longer stall than this was set up to outlast one. */
 const MAX_STALL_SECONDS = 180
 
-/** No fault can hit a host outside the input, so there the probed path itself becomes slow. */
+/**
+ * The steps that make the dependency answer `delay` late for `duration`. If the call is only assumed, the first step makes the path call
+ * it. No fault can hit a host outside the checked files, so for such a host the probed path itself becomes slow.
+ */
 function stallSteps({ container, path, dependency, condition }: Probed, delay: string, duration: string) {
   const change = (fields: JsonObject, after?: string) => pathStep(container, path, fields, after)
   if (!dependency.server) return [change({ latency: delay }), change({ latency: '0s' }, duration)]
@@ -155,6 +180,8 @@ function experimentOf(probed: Probed): readonly Experiment[] {
   const { container, field, dependency, condition } = probed
   const probe = container.spec[field]!
   const timeout = probe.timeoutSeconds || 1
+  // The stall must outlast the probe: up to one period until its first attempt, the failures that it tolerates, one timeout, and a margin
+  // of 15 seconds. The sum is rounded up to whole minutes.
   const stall = 60 * Math.ceil((toleranceOf(probe) + (probe.periodSeconds || 10) + timeout + 15) / 60)
   if (stall > MAX_STALL_SECONDS) return []
   return [
@@ -172,7 +199,10 @@ function experimentOf(probed: Probed): readonly Experiment[] {
   ]
 }
 
-/** A restart is worse than a Pod that is not ready, so a container gets one question, about its liveness probe if possible. */
+/**
+ * At most one experiment for each ready container that runs as a stand-in. It is about the liveness probe if possible, because a restart is
+ * worse than a Pod that is not ready.
+ */
 export const probeDependencies: ExperimentFamily = (subject) =>
   subjectContainersOf(subject)
     .filter(({ isReady, isModelled }) => isReady && !isModelled)

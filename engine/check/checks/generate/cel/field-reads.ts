@@ -1,6 +1,13 @@
 /**
- * Finds the fields of an object that CEL expressions read, and the constants that each field is compared with. It follows variables,
- * parameters and comprehensions. The result only steers the generator, so it may contain too much.
+ * Finds the fields of an object that CEL expressions read, and the constants that each field is compared with. The generator of test
+ * objects then knows which fields to vary, and which values to try.
+ *
+ * For `object.spec.containers.all(c, c.image.startsWith('corp/'))`, the result has the field `spec.containers[].image` with the constant
+ * `corp/`. The expression is not evaluated. Instead, `traceReads` works out for each subexpression which fields and constants its value
+ * may come from, which are called its origins. Here `c` has the origin `spec.containers[]`. When two operands are compared, the fields
+ * among their origins get the constants among them.
+ *
+ * It follows variables, parameters and comprehensions. The result only steers the generator, so it may contain too much.
  */
 
 import { isUntyped } from '../../../../conditions/schema/field-schema.ts'
@@ -17,12 +24,14 @@ import type { Constant } from '../space/near-misses.ts'
 import { textsMatching } from '../space/pattern-texts.ts'
 
 export interface ReadField extends SchemaField {
-  /** For a map, the texts are keys. */
+  /** The values that the field is compared with. For a map, such as `metadata.labels`, the texts among them are keys. */
   readonly constants: Set<Constant>
 }
 
 export interface FieldReads {
+  /** Limits the time that the tracing may take. */
   readonly work: Budget
+  /** By the path of the field as a text. */
   readonly fields: Map<string, ReadField>
   /** The fields on which the value of each expression and subexpression depends. */
   readonly byNode: Map<Node, readonly ReadField[]>
@@ -36,7 +45,7 @@ export interface Origins {
 
 interface Scope {
   readonly reads: FieldReads
-  /** A variable of a policy is listed as `variables.NAME`. */
+  /** The origins of each name that an expression can use. A variable of a policy is listed as `variables.NAME`, with its expression. */
   readonly names: ReadonlyMap<string, Origins & { readonly definition?: Node }>
 }
 
@@ -45,7 +54,7 @@ const MAX_ORIGINS = 200
 const MAX_OPERANDS = 20
 const MAX_CONSTANT_LENGTH = 2000
 
-/** What one node or field costs, in steps of an evaluation. */
+/** What tracing one subexpression or one field takes from the budget, which is counted in the steps of an evaluation. */
 const TRACE_STEPS = 100
 
 export const constantOrigins = (constants: readonly unknown[]): Origins => ({
@@ -60,7 +69,7 @@ const merged = (all: readonly Origins[]): Origins => ({
   constants: unique(all.flatMap(({ constants }) => constants)).slice(0, MAX_ORIGINS),
 })
 
-/** Records that the field is read. For a list, so are its items. */
+/** Records that the field is read, and returns it as an origin. For a list, it does the same for its items. */
 export function fieldOrigins(reads: FieldReads, field: SchemaField | undefined): Origins {
   if (!field) return NOTHING
   spend(reads.work, TRACE_STEPS)
@@ -70,6 +79,7 @@ export function fieldOrigins(reads: FieldReads, field: SchemaField | undefined):
   return { fields: [reads.fields.get(text)!, ...items], constants: [] }
 }
 
+/** The numbers and the texts among the constants. A map contributes its keys. */
 const scalarsOf = ({ constants }: Origins): readonly Constant[] =>
   constants
     .flatMap((one) => (isRecord(one) ? Object.keys(one) : [one]))
@@ -80,17 +90,21 @@ const onlyTexts = (values: Iterable<unknown>): readonly string[] => [...values].
 
 const textsOf = (origins: Origins): readonly string[] => onlyTexts(scalarsOf(origins))
 
-/** The ordinary values of the fields. */
+/** An ordinary value for each scalar field, as the generator would write it. */
 const examplesIn = ({ fields }: Origins): readonly unknown[] =>
   fields.filter(({ schema }) => schema.is === 'scalar').map(smallestValue)
 
+/** The origins of `value.name`, given those of `value`. */
 const selected = (reads: FieldReads, { fields, constants }: Origins, name: string): Origins =>
   merged([
     ...fields.map((field) => fieldOrigins(reads, childField(field, name))),
     constantOrigins(constants.filter(isRecord).map((one) => getOwn(one, name) ?? [])),
   ])
 
-/** The items of lists, and the values of maps under any key. */
+/**
+ * The origins of an item of a list, or of the value of a map under any key. A list itself is dropped, because its items are among the
+ * origins already. For a map, the keys that it has been compared with are used, and an example key.
+ */
 function elementsOf(reads: FieldReads, { fields, constants }: Origins): Origins {
   const inFields = fields.flatMap((field): readonly Origins[] => {
     if (isUntyped(field.schema)) return [fieldOrigins(reads, childField(field, ITEM))]
@@ -102,7 +116,10 @@ function elementsOf(reads: FieldReads, { fields, constants }: Origins): Origins 
   return merged([...inFields, constantOrigins(values)])
 }
 
-/** Some annotations must end with the name of a container. */
+/**
+ * The keys to try for a map whose keys are searched for `part`, as with `startsWith`: the part itself, the part with something after or
+ * before it, and the part in capitals. What comes after it is the name of a container, because some annotations must end with one.
+ */
 const keysAround = (part: string): readonly string[] => [
   part,
   `${part}${CONTAINER_NAME}`,
@@ -110,7 +127,13 @@ const keysAround = (part: string): readonly string[] => [
   part.toUpperCase(),
 ]
 
-/** Gives the fields of each operand the constants of all. Returns the entries of maps that those constants name. */
+/**
+ * Records a comparison: each field among the operands gets the constants of all operands. If two operands have fields, they also share
+ * their ordinary values and their earlier constants, so that the generator can make them equal.
+ *
+ * Returns the entries of maps that those constants name, such as `labels.team` for `'team' in labels`.
+ * @param isPartial Whether the comparison looks for a part of a text, as `startsWith` does.
+ */
 function compare(reads: FieldReads, operands: readonly Origins[], isPartial: boolean): readonly ReadField[] {
   const all = merged(operands)
   const comparesFields = operands.filter(({ fields }) => fields.length > 0).length > 1
@@ -125,7 +148,9 @@ function compare(reads: FieldReads, operands: readonly Origins[], isPartial: boo
   })
 }
 
-/** `'prefix/' + container.name` and `2 * 1024` yield new constants. */
+/**
+ * The constants that `+` or `*` may yield, such as 2048 for `2 * 1024`. In `'prefix/' + c.name`, the field counts with an ordinary value.
+ */
 function computed(name: string, left: Origins, right: Origins): readonly unknown[] {
   const valuesOf = (origins: Origins) =>
     [...scalarsOf(origins), ...onlyTexts(examplesIn(origins))].slice(0, MAX_OPERANDS)
@@ -137,10 +162,14 @@ function computed(name: string, left: Origins, right: Origins): readonly unknown
   )
 }
 
+/** The operators and functions that compare their operands. CEL names an operator with `_` for each operand, as in `_==_`. */
 const COMPARISON = /^(_[=!]=_|_[<>]=?_|@in|is(Greater|Less)Than|compareTo|intersects|equivalent|contains(IP|CIDR))$/
 const TEXT_SEARCH = /^(startsWith|endsWith|contains|indexOf|lastIndexOf)$/
 
-/** `entries` receives the fields that only the call itself names, as in `'team' in labels`. */
+/**
+ * The origins of the result of an operator or a function. A result that is only true or false has none, and that of an unknown function has
+ * those of all operands. `entries` receives the fields that only the call itself names, such as `labels.team` in `'team' in labels`.
+ */
 function callOrigins({ name }: Call, operands: readonly Origins[], reads: FieldReads, entries: ReadField[]): Origins {
   const [first = NOTHING, second = NOTHING] = operands
   if (COMPARISON.test(name) || TEXT_SEARCH.test(name)) {
@@ -156,6 +185,7 @@ function callOrigins({ name }: Call, operands: readonly Origins[], reads: FieldR
       return merged(operands.slice(1))
     case '_[_]':
     case '_[?_]': {
+      // A constant key, as in `labels['team']`, selects one entry. With any other key or index, the result may be any element.
       const named = textsOf(second).map((key) => selected(reads, first, key))
       if (second.fields.length === 0 && named.length > 0) return merged(named)
       compare(reads, [second, constantOrigins(first.constants)], false)
@@ -184,6 +214,11 @@ function callOrigins({ name }: Call, operands: readonly Origins[], reads: FieldR
   }
 }
 
+/**
+ * Traces a macro such as `list.all(x, …)`. A single variable stands for the items of a list, the keys of a map, or, in `optMap` and the
+ * like, the value itself. Of two variables, the first stands for the keys and the second for the values. `filter` and `sortBy` yield what
+ * they were given, the macros that map yield their last expression, and the others are only true or false.
+ */
 function comprehensionOrigins({ name, names, range, steps }: Comprehension, scope: Scope): Origins {
   const whole = traceReads(range, scope)
   const keys = { ...whole, fields: whole.fields.filter(({ schema }) => schema.is === 'map') }
@@ -213,7 +248,10 @@ function originsOf(node: Node, scope: Scope, entries: ReadField[]): Origins {
   return node.kind === 'call' ? callOrigins(node, operands, scope.reads, entries) : merged(operands)
 }
 
-/** Adds what the expression reads to `scope.reads`. A second call also uses the keys and constants that the first one found. */
+/**
+ * Adds what the expression reads to `scope.reads`, and returns the origins of its value. A second call also uses the keys and constants
+ * that the first one found.
+ */
 export function traceReads(node: Node, scope: Scope): Origins {
   const { byNode } = scope.reads
   spend(scope.reads.work, TRACE_STEPS)
