@@ -1,4 +1,12 @@
-/** Where the variables and the mounted files of a container come from. */
+/**
+ * Finds the variables and the mounted files of a container, and the place where a person changes each. Such a value is called a setting.
+ *
+ * Suppose that a program fails because `DB_HOST` is wrong, and that it gets this variable from the ConfigMap `app` through `envFrom`. The
+ * setting has the name `DB_HOST`, its value, and the place `data.DB_HOST` in that ConfigMap, so the diagnosis can name the field to change.
+ *
+ * A process keeps the variables with which it started, even if its ConfigMap has changed since. `variableSettings` has the values of the
+ * process, and `writtenVariables` those of the objects. In a real cluster, no process is known, so both come from the objects.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Service, Volume, VolumeMount } from '../../api/types.generated.ts'
@@ -25,6 +33,7 @@ export interface DataSource {
   readonly data: Readonly<Record<string, string>>
 }
 
+/** Looks up a ConfigMap or a Secret in the namespace of the container's Pod. Undefined if it does not exist. */
 export function dataSource(program: ContainerInPod, source: ConfigSource | undefined): DataSource | undefined {
   if (!source) return undefined
   const isSecret = source.kind === 'Secret'
@@ -46,6 +55,7 @@ export interface Setting {
   readonly text: string
   /** Where a person changes it. */
   readonly place: Pick<Link, 'object' | 'field'>
+  /** The ConfigMap or Secret and the key that it comes from. Absent if it is written in the Pod itself. */
   readonly origin?: { readonly source: DataSource; readonly key: string }
 }
 
@@ -56,7 +66,7 @@ const fromKey = (name: string, text: string, source: DataSource, key: string): S
   origin: { source, key },
 })
 
-/** What `envFrom` gives the variable now, whether or not `env` overrides it. */
+/** What `envFrom` gives the variable now, whether or not `env` overrides it. If several sources have it, the last one wins. */
 export function inheritedVariable(program: ContainerInPod, name: string): Setting | undefined {
   for (const item of (program.container.envFrom ?? []).toReversed()) {
     const { prefix = '' } = item
@@ -68,6 +78,10 @@ export function inheritedVariable(program: ContainerInPod, name: string): Settin
   return undefined
 }
 
+/**
+ * Adds the place to a variable whose value is `text`. The place is its entry in `env`, or a key of a ConfigMap or a Secret. Undefined if no
+ * such source has it any more.
+ */
 function variableSetting(program: ContainerInPod, name: string, text: string): Setting | undefined {
   const { env = [] } = program.container
   const index = env.findLastIndex((variable) => variable.name === name)
@@ -89,7 +103,10 @@ const serviceLinksIn = memoize((store: Store) =>
   lazyTable((namespace: string) => serviceVariables(listObjects(store, 'services', namespace) as readonly Service[])),
 )
 
-/** The kubelet also expands references to the variables that it sets for Services. Those for the API server are empty here. */
+/**
+ * The value of a variable that the kubelet sets for a Service, such as `DB_SERVICE_HOST`, to which `$(…)` in another variable may refer.
+ * Those for the API server are empty here.
+ */
 function serviceLinkValue({ world, pod }: ContainerInPod, name: string): string | undefined {
   if (/^KUBERNETES_(?:SERVICE_|PORT)/.test(name)) return ''
   if (pod.spec.enableServiceLinks === false || !/_(?:SERVICE_HOST|PORT)/.test(name)) return undefined
@@ -115,7 +132,10 @@ const currentVariablesOf = memoize((subject: ContainerInPod): ReadonlyMap<string
   return variables
 })
 
-/** What `env` and `envFrom` give the container. No process is known in a real cluster, so there its objects tell. */
+/**
+ * What `env` and `envFrom` give the container. For a simulated process, these are the values with which it started. No process is known in
+ * a real cluster, so there they are computed from the present objects.
+ */
 export const variablesOf = (subject: ContainerInPod): ReadonlyMap<string, string> =>
   isProgram(subject) ? startingVariablesOf(subject) : currentVariablesOf(subject)
 
@@ -149,8 +169,9 @@ export interface MountedVolume {
   /** Without a final slash. */
   readonly path: string
   readonly volume: Volume | undefined
+  /** The ConfigMap or Secret of the volume. Undefined for any other type of volume, and if that object does not exist. */
   readonly source: DataSource | undefined
-  /** The key of `source` for each file of the volume. */
+  /** Maps the path of each file within the volume to its key in `source`. */
   readonly keys: ReadonlyMap<string, string>
 }
 
@@ -183,7 +204,7 @@ export const fileSettings = (program: ContainerInPod): readonly Setting[] =>
  * they often hold the name of a host or a database that this container has from its manifest.
  */
 export function revealsOwnSecret(program: ContainerInPod, text: string): boolean {
-  // An observation is masked when it is read.
+  // The secrets in what comes from a real cluster were masked when it was read.
   if (isObserved(program.world)) return false
   const settings = [...variableSettings(program), ...fileSettings(program)]
   const values = settings.filter(isSecret).map((setting) => setting.text.trim())

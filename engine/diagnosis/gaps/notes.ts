@@ -36,7 +36,10 @@ function externalNameNotes({ spec }: Service): readonly Bilingual[] {
   ]
 }
 
-/** Add-ons also mount such paths, but their models do not read them. */
+/**
+ * Notes on a hostPath that is a socket or a standard path of a real node, whose contents a simulated node lacks. The Pods in `kube-`
+ * namespaces get none: add-ons also mount such paths, but their models do not read them.
+ */
 const emptyHostPathNotes = ({ metadata, spec: { volumes = [] } }: Pod): readonly Bilingual[] =>
   (metadata.namespace?.startsWith('kube-') ? [] : volumes)
     .flatMap(({ hostPath }) => hostPath ?? [])
@@ -54,7 +57,10 @@ export const notesAbout = (object: KubeObject): readonly Bilingual[] => [
   ...thirdPartyNotes(object),
 ]
 
-/** The hostPath of a Pod or a PersistentVolume that is tied to no node, and so is another directory on each. A DaemonSet intends that. */
+/**
+ * The hostPath of a Pod or a PersistentVolume that is not tied to one node, so that its contents depend on where a Pod is scheduled.
+ * Undefined for the Pods of a DaemonSet and of the cluster's own namespaces, which intend that.
+ */
 export function unpinnedHostPathOf(object: KubeObject): string | undefined {
   if (object.kind === 'PersistentVolume') {
     const { hostPath, nodeAffinity } = (object as PersistentVolume).spec

@@ -57,6 +57,7 @@ function removablePods(world: World, deployment: Deployment, pods: readonly Pod[
 
 /**
  * The old Pods of `workload`, if its rollout can go on. None in a simulated world.
+ * @param strict The world as it was read, in which a lookup of anything else throws.
  * @param isBlocked Whether a Pod that has a node cannot become available before the old ones have left.
  */
 export function replacedPods(

@@ -1,4 +1,7 @@
-/** Looks in the cluster for the object that a reference to a missing one may have meant, by the same rules as the checker. */
+/**
+ * Looks in the cluster for the object that a reference to a missing one may have meant, such as the ConfigMap `app-config` for `app-confg`.
+ * It uses the same rules as the checker.
+ */
 
 import { controllerOf, type ResourceName } from '../../api/object.ts'
 import { HELM_RELEASE_NAME_ANNOTATION } from '../../api/well-known-names.ts'
@@ -17,6 +20,10 @@ import { referenceOfKind, storedObject } from '../refusals/sender.ts'
 
 const isDataKind = (kind: string): boolean => kind === 'ConfigMap' || kind === 'Secret'
 
+/**
+ * Finds an object with the right name and a kind that is easily confused, such as a Secret for a ConfigMap or a ClusterIssuer for an
+ * Issuer.
+ */
 function confusedKind(store: Store, { kind, namespace = '', name }: ObjectReference): NearObject | undefined {
   const other = kindsIn(store)
     .filter((served) => isConfusable(served.kind, kind) || [served.kind, kind].every(isDataKind))
@@ -24,6 +31,7 @@ function confusedKind(store: Store, { kind, namespace = '', name }: ObjectRefere
   return other && { type: 'other-kind', kind: other.kind }
 }
 
+/** An existing object of the missing one's kind, with the keys of its data and its Helm release. */
 interface Candidate {
   readonly name: string
   readonly namespace: string
@@ -57,16 +65,24 @@ const candidatesIn = (store: Store, resource: ResourceName): readonly Candidate[
     release: object.metadata.annotations?.[HELM_RELEASE_NAME_ANNOTATION],
   }))
 
-/** The objects that those of a namespace refer to by name, as `ConfigMap/settings`. */
+/** The objects that anything in a namespace refers to by name, each as a text such as `ConfigMap/settings`. */
 const referencedIn = (store: Store, namespace: string): ReadonlySet<string> =>
   new Set(
     sortedKeys(store.collections)
-      // A ReplicaSet or a Pod of an earlier revision may still have the name that was right.
+      // Objects with a controller do not count, because an old ReplicaSet or Pod may still refer to the name that was right.
       .flatMap((resource) => listObjects(store, resource, namespace).filter((object) => !controllerOf(object)))
       .flatMap((object) => edgesFrom(object).filter(isByName))
       .map(({ target }) => `${target.kind}/${target.name}`),
   )
 
+/**
+ * Returns the first of these that exists:
+ * 1. an object with a similar name, or with the hash that kustomize adds;
+ * 2. an object of that name with another kind;
+ * 3. an object of that name in another namespace;
+ * 4. the counterpart for another tier, such as `db-staging` for `db-prod`;
+ * 5. the only object that nothing uses and that could take the place of the missing one.
+ */
 function search(
   store: Store,
   searches: Searches,
@@ -92,7 +108,10 @@ function search(
   return unusedCounterpart(missing, beside, isUsed, releaseName)
 }
 
-/** @param keys Those that are read from a ConfigMap or a Secret. */
+/**
+ * The object that may have been meant by `target`, which does not exist. Undefined if nothing resembles it.
+ * @param keys The keys that the reference reads, if it is to a ConfigMap or a Secret.
+ */
 export function nearMissOf(
   store: Store,
   target: ObjectReference,

@@ -37,8 +37,9 @@ export function beginningOfStart(world: World, pod: Pod): string | null | undefi
 }
 
 /**
- * The time of the first refusal since the controller last created an object, or else that of its latest refusal. Each attempt may have an
- * Event of its own, because the message has the generated name of the Pod.
+ * When the API server began to refuse the objects that a controller creates. That is the time of the first refusal since the controller
+ * last created an object, or else that of its latest refusal. Several Events must be compared, because each attempt may have one of its
+ * own: the message has the generated name of the Pod.
  */
 export function beginningOfRefusals(world: World, creator: KubeObject): string | undefined {
   const events = eventsOfObject(world, creator)

@@ -1,4 +1,7 @@
-/** Finds the call that makes a chart render an object differently each time. Helm keeps the templates with the release. */
+/**
+ * Finds the function that makes a chart render an object differently each time, such as `randAlphaNum` for the password in a Secret. The
+ * templates can be read from the cluster, because Helm stores them with the release.
+ */
 
 import type { KubeObject } from '../../api/object.ts'
 import { HELM_RELEASE_NAME_ANNOTATION, HELM_RELEASE_NAMESPACE_ANNOTATION } from '../../api/well-known-names.ts'
@@ -12,12 +15,16 @@ const RANDOM_FUNCTION =
 
 const documentsOf = (text: string): readonly string[] => text.split(/^---.*$/m)
 
+/** Whether the text has `key: value` anywhere. It compares words, because a template is not valid YAML. */
 function setsField(document: string, key: string, value: string): boolean {
   const words = document.split(/[\s"',{}]+/)
   return words.some((word, index) => word === `${key}:` && words[index + 1] === value)
 }
 
-/** For example `randAlphaNum`. Undefined if the template also calls `lookup`, because it may then keep the old value. */
+/**
+ * The name of the first random function in the template of an object. Undefined if there is none, or if the template also calls `lookup`,
+ * because it may then keep the old value.
+ */
 export function randomFunctionIn(store: Store, { kind, metadata }: KubeObject): string | undefined {
   const { [HELM_RELEASE_NAME_ANNOTATION]: name = '', [HELM_RELEASE_NAMESPACE_ANNOTATION]: namespace = '' } =
     metadata.annotations ?? {}

@@ -100,7 +100,7 @@ function encodedValues(program: ContainerInPod): readonly Link[] {
 export const commandMistakes = (subject: PodContainer): readonly Link[] =>
   commandsOf(subject.container).flatMap(([field, command]) => wordMistakes(subject, field, command))
 
-/** These read the ConfigMaps and Secrets of the container. */
+/** The searches for mistakes that need the ConfigMaps and Secrets of the container, and not only its spec. */
 export const SETTING_MISTAKES: readonly ((program: ContainerInPod) => readonly Link[])[] = [
   (program) => commandsOf(program.container).flatMap(([, command]) => scriptMistakes(program, command)),
   encodedValues,
@@ -109,6 +109,7 @@ export const SETTING_MISTAKES: readonly ((program: ContainerInPod) => readonly L
   unknownSubPaths,
 ]
 
+/** All mistakes of a simulated container. If it has never started, or has completed, only its commands are examined. */
 export function containerMistakes(subject: PodContainer): readonly Link[] {
   const program = programOf(subject.world, subject.pod, subject.container.name)
   return [...commandMistakes(subject), ...(program ? SETTING_MISTAKES.flatMap((find) => find(program)) : [])]

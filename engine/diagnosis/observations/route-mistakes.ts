@@ -51,6 +51,10 @@ const mistakeAt = (field: readonly string[], mistake: SettingMistake, written: s
 const ofAnnotation = (mistake: AnnotationMistake): Link =>
   mistakeAt(pathOfMistake(mistake), mistake.type, mistake.key, mistake.meant)
 
+/**
+ * The mistakes that are particular to ingress-nginx: an annotation that it ignores or cannot parse, a path that is written as a regular
+ * expression although no Ingress of its host turns those on, and a `rewrite-target` that loses the rest of the path.
+ */
 function nginxMistakes(ingress: Ingress, all: readonly Ingress[]): readonly Link[] {
   const annotations = [...unreadAnnotationsOf(ingress, true), ...unparsableAnnotationsOf(ingress)]
   const literal = patternsOf(ingress).filter(({ host }) => !all.some((other) => usesRegexFor(other, host)))
@@ -69,6 +73,7 @@ function nginxMistakes(ingress: Ingress, all: readonly Ingress[]): readonly Link
   ]
 }
 
+/** The mistakes of an Ingress: those for ingress-nginx, a route that another Ingress has too, and a TLS host that matches no rule. */
 export function ingressMistakes(world: World, ingress: Ingress): readonly Link[] {
   const all = ingressesIn(world)
   const duplicates = exclusiveRoutesOf(ingress).flatMap(({ host, path, key }) => {
@@ -100,8 +105,8 @@ function isCalledAt(world: World, called: Service, port: number): boolean {
 }
 
 /**
- * The selected Pods that do not declare the target port. A request to one may succeed in the simulation, because a stand-in may answer on a
- * port on which the real program does not listen.
+ * Points out the selected Pods that do not declare the Service's target port, if kubefold cannot know where their programs listen. A
+ * request to such a Pod may succeed in the simulation, because a stand-in may answer on a port on which the real program does not listen.
  */
 function podsWithoutPort(world: World, service: Service): readonly Link[] {
   const pods = selectedPods(world, service)

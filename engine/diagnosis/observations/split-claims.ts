@@ -1,4 +1,7 @@
-/** Finds a claim whose Pods seem to share a volume and do not, because it is a hostPath and they run on different nodes. */
+/**
+ * Finds a claim whose Pods seem to share a volume, but do not. If its PersistentVolume is a hostPath and the Pods run on different nodes,
+ * each sees the directory of its own node.
+ */
 
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
@@ -32,7 +35,10 @@ function splitClaimLink(world: World, namespace: string | undefined, claim: stri
   }
 }
 
-/** @param pods Those of `stored`, if it is a Pod or a workload. */
+/**
+ * Examines `stored` if it is a claim, and otherwise the claims of its Pods.
+ * @param pods The Pods of `stored`, if it is a Pod or a workload.
+ */
 export function splitClaims(world: World, stored: KubeObject, pods: readonly Pod[]): readonly Link[] {
   const { name, namespace } = stored.metadata
   const claims = stored.kind === 'PersistentVolumeClaim' ? [name] : unique(pods.flatMap(claimsOf))

@@ -41,7 +41,10 @@ export function orderedStartLinks({ pod }: PodContainer, workload: KubeObject): 
 const claimsOf = ({ spec }: Pod): readonly string[] =>
   (spec.volumes ?? []).flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
 
-/** In a rolling update, the old Pod may hold a lock on the data that the new one needs. */
+/**
+ * Finds an old Pod of the same Deployment that is still ready, and uses a claim to which this container writes. In a rolling update, that
+ * Pod may hold a lock on the data that the new one needs. It is suspected only if the container has already ended once.
+ */
 export function sharedClaimLinks(
   { world, pod, container, status }: PodContainer,
   workload: KubeObject,

@@ -41,7 +41,7 @@ function firstUnreadLookup(chains: readonly Chain[]): Lookup | undefined {
   return undefined
 }
 
-/** What an object says about its own failure. The more reason the detectors had to suspect the object, the weaker a sign may be. */
+/** What an object says about its own failure. If the detectors already suspect the object, weaker signs of a failure are accepted too. */
 function reportOfObject(world: World, reference: ObjectReference, chains: readonly Chain[]): OwnReport | undefined {
   const { resource, namespace, name } = reference
   const object = getObject(lenientStore(storeOf(world)), resource, keyFor(namespace, name))

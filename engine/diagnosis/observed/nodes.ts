@@ -9,14 +9,15 @@ import { describeShows, getShows } from '../model/evidence.ts'
 import { nodeLink, nodeReference } from '../nodes/machine.ts'
 import { pressureLinks } from '../nodes/node.ts'
 
-/** A new node also has to pull and start its network add-on. */
+/** The time that a new node gets to become ready. It also has to pull and start its network add-on. */
 const STARTUP_SECONDS = 180
 
-/** The kubelet dates its first conditions at about the time when it creates the Node. */
+/** A condition that dates from this soon after the creation of the Node is its first one, and so has never changed. */
 const REGISTRATION_SECONDS = 5
 
 const NO_NETWORK = /cni plugin not initialized|cni config uninitialized|no CNI configuration file/i
 
+/** Why a node is not ready: its kubelet is silent, it is still starting, it has no network add-on, or else whatever its condition says. */
 function unreadyCause({ world }: Inquiry, node: Node): Cause {
   const { status, reason = '', message = '', lastTransitionTime } = conditionOf(node, 'Ready') ?? {}
   if (status === 'Unknown') return { type: 'node-stopped-reporting' }
@@ -27,6 +28,7 @@ function unreadyCause({ world }: Inquiry, node: Node): Cause {
   return NO_NETWORK.test(message) ? { type: 'no-network-add-on' } : { type: 'reported', reason, message }
 }
 
+/** One chain if the node is not ready, and one for each kind of pressure that it reports, such as DiskPressure. */
 export function observedNodeChains(inquiry: Inquiry, node: Node): readonly Chain[] {
   const { name } = node.metadata
   const ready = conditionOf(node, 'Ready')

@@ -31,7 +31,7 @@ export interface OwnReport {
   readonly message: string
 }
 
-/** A state that has lasted longer than this is no longer a start. */
+/** An object that has not been ready for longer than this is taken to have failed, and not to be starting. */
 const MAX_START_SECONDS = 600
 
 const reportOf = (source: unknown): OwnReport => ({
@@ -46,6 +46,9 @@ const isBeingRecreated = ({ world, pod, status }: PodContainer): boolean =>
   pod.status?.phase !== 'Failed' &&
   secondsSince(world, beginningOfStart(world, pod)) < MAX_START_SECONDS
 
+/**
+ * Why a container has crashed, or why it waits. Undefined if it runs, is starting, or has an error that is expected to go away by itself.
+ */
 function containerFailure(subject: PodContainer): OwnReport | undefined {
   const { world, pod, status } = subject
   const { waiting, terminated } = status.state ?? {}
@@ -54,7 +57,7 @@ function containerFailure(subject: PodContainer): OwnReport | undefined {
   if (isStoppedSidecar(subject) || hasPassingError(subject) || isBeingRecreated(subject)) return undefined
   const ended = reason === 'CrashLoopBackOff' || terminated?.exitCode ? lastTerminationOf(status) : undefined
   if (!ended) return waiting && !['', ...STARTING_REASONS].includes(reason) ? { reason, message } : undefined
-  // The exit code of a container that the kubelet has stopped says less than the probe's error.
+  // If the kubelet has stopped the container because of a probe, the probe's error says more than the exit code.
   const kill = killThatEnded(world, pod, status.name, ended)?.reason
   const probe = kill && kill !== 'change' && tellingProbeWarning(subject, kill)
   if (probe) return reportOf(probe)
@@ -71,7 +74,7 @@ function podFailure(world: World, pod: Pod): OwnReport | undefined {
   return podContainersOf(world, pod).map(containerFailure).find(Boolean)
 }
 
-/** The status with which each type of condition tells of a failure at once. */
+/** The conditions that mean a failure as soon as they appear, each as its type and its status. */
 const FAILING_CONDITIONS: ReadonlyMap<string, string> = new Map([
   ['ReplicaFailure', 'True'],
   ['Failed', 'True'],
@@ -102,6 +105,7 @@ const conditionsOf = (object: KubeObject): readonly unknown[] => [
 const isAmong = (states: ReadonlyMap<string, string>, condition: unknown): boolean =>
   states.get(jsonTextAt(condition, 'type')) === jsonTextAt(condition, 'status')
 
+/** The object's conditions that are among `LATE_CONDITIONS`. `ScalingDisabled` only means that an autoscaler's target has 0 replicas. */
 const lateConditionsOf = (object: KubeObject): readonly unknown[] =>
   conditionsOf(object).filter((one) => isAmong(LATE_CONDITIONS, one) && reportOf(one).reason !== 'ScalingDisabled')
 
@@ -125,13 +129,15 @@ function claimFailure(world: World, claim: KubeObject): OwnReport | undefined {
   return event && reportOf(event)
 }
 
-/** Undefined if the object is healthy, or may only be starting. */
+/**
+ * The failure that the status of an object reports, or for a claim its Events. Undefined if the object is healthy, or may only be starting.
+ */
 export function failureOf(world: World, resource: ResourceName, object: KubeObject): OwnReport | undefined {
   if (resource === 'pods') return isDeleting(object) ? undefined : podFailure(world, object as Pod)
   return resource === 'persistentvolumeclaims' ? claimFailure(world, object) : conditionFailure(world, object)
 }
 
-/** These keep no Pod from running. */
+/** The reasons of Warnings that keep no Pod from running. */
 const HARMLESS: readonly unknown[] = ['DNSConfigForming', 'FailedToRetrieveImagePullSecret', 'MissingClusterDNS']
 
 /** The Warnings that may explain a failure, the most telling first. */
@@ -145,7 +151,7 @@ const tellingWarningsOf = (world: World, object: KubeObject): readonly Event[] =
 /** The kubelet also records these for a Pod that is only starting or ending. A failure that lasts is in the Pod's status too. */
 const isRoutine = ({ reason = '' }: Event): boolean => ['Unhealthy', 'FailedScheduling', 'Failed'].includes(reason)
 
-/** The latest Warning of a Pod that is not ready. */
+/** The most telling Warning of a Pod that is not ready, apart from those that a normal start causes too. */
 export function podWarningOf(world: World, pod: Pod): OwnReport | undefined {
   const event =
     isPodReady(pod) || isDeleting(pod) ? undefined : tellingWarningsOf(world, pod).find((one) => !isRoutine(one))

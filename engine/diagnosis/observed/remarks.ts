@@ -25,7 +25,7 @@ import { isPodReady, statusesOf } from '../readiness/pod-problems.ts'
 import { budgetOverlapChains, foreignWorkloadChains, serviceNameChains } from './selections.ts'
 import { undeclaredPortChains } from './undeclared-ports.ts'
 
-/** As long as the Events about a restart last. */
+/** A restart counts as recent for an hour, which is as long as its Events are kept. */
 const RECENT_SECONDS = 3600
 
 /** The restart of a Pod that is ready again, if it happened within the last hour. */
@@ -40,7 +40,7 @@ export function recentRestartChains(world: World, pod: Pod): readonly Chain[] {
 
 /** The states of an object that the catalogue of causes marks as `surprising`. */
 function stateChains(world: World, stored: KubeObject, object: ObjectReference): readonly Chain[] {
-  // What is said of a bound claim or of a workload's autoscaler is no surprise, and takes a search of a whole list.
+  // Bound claims and `autoscaledReplicas` are skipped. They yield nothing surprising, and each would search a whole list.
   if (jsonTextAt(stored, 'status', 'phase') === 'Bound') return []
   return stateObservations(world, stored, object, [autoscaledReplicas])
     .filter(({ cause }) => remarkReasonOf(cause) === 'surprising')
@@ -72,7 +72,7 @@ function selectionChains(world: World, stored: KubeObject, { kind }: ObjectRefer
   return kind === 'Service' ? foreignWorkloadChains(lenientWorld(world), stored as Service) : []
 }
 
-/** A remark that would need something that was not read is left out. */
+/** All remarks on one object. A remark that would need something that was not read is left out. */
 export const remarksOn = (world: World, stored: KubeObject, object: ObjectReference): readonly Chain[] => [
   ...selectionChains(world, stored, object),
   ...routeChains(lenientWorld(world), stored, object),

@@ -16,7 +16,10 @@ import { backendChains } from '../requests/proxy-connections.ts'
 /** The time that a controller gets to provide an address or a certificate. */
 const SETUP_SECONDS = 120
 
-/** An address shows that a controller serves the Ingress. Some do so without an IngressClass, if an annotation names them. */
+/**
+ * Reports an Ingress that has no address, if its class does not exist, or if it names none and has had time to get an address. An address
+ * shows that a controller serves it. A class in an annotation is not checked, because some controllers accept that without an IngressClass.
+ */
 function classChains({ world }: Inquiry, ingress: Ingress): readonly Chain[] {
   const className = ingress.spec.ingressClassName
   const isServed = Boolean(ingress.status?.loadBalancer?.ingress?.length)
@@ -26,6 +29,7 @@ function classChains({ world }: Inquiry, ingress: Ingress): readonly Chain[] {
   return only(unknownClassLink(world, ingressReference(ingress), CLASSES, className))
 }
 
+/** Reports the TLS Secrets that do not exist, unless cert-manager may still be issuing them. */
 function certificateChains({ world }: Inquiry, ingress: Ingress): readonly Chain[] {
   const { namespace = '', annotations = {}, creationTimestamp } = ingress.metadata
   const isBeingIssued =

@@ -39,7 +39,10 @@ const headlessServices = memoize(
     ),
 )
 
-/** Many StatefulSets need no DNS names for their Pods. A headless Service shows that this one is meant to have them. */
+/**
+ * Reports a `serviceName` that names no headless Service, although a headless Service selects the Pods. Without such a Service, nothing is
+ * reported, because many StatefulSets need no DNS names for their Pods.
+ */
 export function serviceNameChains(world: World, set: StatefulSet): readonly Chain[] {
   const serviceName = set.spec?.serviceName
   const headless = headlessServices(lenientWorld(world)).get(set.metadata.uid)?.metadata.name
@@ -53,7 +56,7 @@ export function serviceNameChains(world: World, set: StatefulSet): readonly Chai
   return [[{ cause, object, field, evidence: [fieldShows(object, field, serviceName)] }]]
 }
 
-/** The Service also selects a workload that lacks the target port which another one declares. */
+/** Reports a workload that the Service selects although its Pods lack the target port, which the Pods of another workload declare. */
 export function foreignWorkloadChains(seen: World, service: Service): readonly Chain[] {
   // A headless Service may exist only to give its Pods DNS names.
   const pods = isHeadless(service) ? [] : readyPodsOf(seen, service)
@@ -74,7 +77,10 @@ export function foreignWorkloadChains(seen: World, service: Service): readonly C
 
 const BUDGETS = 'poddisruptionbudgets.policy'
 
-/** By the UID of a budget. Both budgets of a pair have the same link, so that it is reported once. */
+/**
+ * Maps the UID of each budget that shares a Pod with another to the link that says so. Both have the same link, so that it is reported
+ * once.
+ */
 const budgetOverlaps = memoize((seen: World): ReadonlyMap<string, Link> => {
   const firstOfPod = new Map<string, PodDisruptionBudget>()
   const overlaps = new Map<string, Link>()

@@ -22,7 +22,7 @@ import { podContainersOf } from '../workloads/pods/pod-container.ts'
 import { mayPassLater } from '../workloads/pods/probes.ts'
 import { loggedLineLinks, orderedStartLinks, sharedClaimLinks } from './circumstances.ts'
 
-/** These say how a program fails, and its log or its settings may say why. */
+/** These causes say how a program fails, but not why. Its log or its settings may say that. */
 const INCONCLUSIVE_CAUSES: readonly Cause['type'][] = [
   'container-exec-format',
   'container-interpreter-missing',

@@ -1,4 +1,7 @@
-/** A Service of a real cluster forwards to a port that its Pods do not declare. They may listen on it all the same. */
+/**
+ * Finds a Service of a real cluster that forwards to a port that its Pods do not declare, such as `targetPort: 80` for a container that
+ * declares only 8080. This is only a suspicion, because a program may listen on a port without declaring it.
+ */
 
 import { allContainers } from '../../api/pod-template.ts'
 import type { Service, ServicePort } from '../../api/types.generated.ts'
@@ -10,9 +13,12 @@ import { yamlShows } from '../requests/chains.ts'
 import { serviceReference } from '../requests/endpoints.ts'
 import { readyPodsOf } from '../requests/services.ts'
 
-/** @param ports Some of the Service's ports. */
+/**
+ * One chain for each such port. There is none if the Pod declares no port at all, or if a container mentions the number in its settings.
+ * @param ports Those of the Service's ports that are to be examined.
+ */
 export function undeclaredPortChains(world: World, service: Service, ports: readonly ServicePort[]): readonly Chain[] {
-  // A headless Service translates no port, and the replicas of a workload declare the same ones.
+  // A headless Service is skipped, because it translates no port. One Pod is enough, because replicas declare the same ports.
   const [pod] = service.spec.clusterIP === 'None' ? [] : readyPodsOf(world, service)
   const declared = unique((pod ? declaredPorts(pod) : []).map(({ containerPort }) => containerPort))
   const object = serviceReference(service)

@@ -1,4 +1,7 @@
-/** Lays out the findings about an observed world for a terminal: each problem in full, then what else was seen, and what was not. */
+/**
+ * Lays out the answer of `kubefold why` about a real cluster or a dump for a terminal. It has each problem in full, then what is in
+ * progress, the remarks, what was not read, and a summary.
+ */
 
 import { storeOf, type World } from '../../cluster/world.ts'
 import type { Lookup } from '../../etcd/coverage.ts'
@@ -18,7 +21,7 @@ import { chainText, evidenceText, joinSections, type Layout, lessonText, listTex
 import { REPORT_TEXTS } from './report-texts.ts'
 
 export interface ObservedLayout extends Pick<Layout, 'language' | 'width'> {
-  /** Why a lookup has failed, if it was tried. */
+  /** Why an object or a list could not be read, if the command has tried to read it. */
   readonly reasonOf?: (lookup: Lookup) => string | undefined
 }
 
@@ -56,7 +59,10 @@ function problemText(chain: Chain, suspects: readonly Chain[], index: number, ou
 const listedKinds = (lookups: readonly Lookup[]): string =>
   unique(lookups.map(({ resource }) => code(resource.split('.')[0]!))).join(', ')
 
-/** Many lookups are summed up by their kinds. */
+/**
+ * The rows under "Not read". Up to three lookups are named one by one. Of more, only the kinds are listed: one row for the kinds of which
+ * nothing was read, and one for those that were read in part.
+ */
 function unreadRows(world: World, lookups: readonly Lookup[], language: Language): readonly string[] {
   const texts = OBSERVED_TEXTS[language]
   if (lookups.length <= MAX_NAMED_LOOKUPS) return lookups.map((lookup) => lookupText(lookup, language))

@@ -1,4 +1,7 @@
-/** The words around the findings about an observed world. A sentence about no finding claims only what was examined. */
+/**
+ * The headings and summaries in the answer of `kubefold why` about a real cluster or a dump. If no problem was found, the summary says what
+ * was examined, and does not claim that the cluster is healthy.
+ */
 import { counted } from '../../std/plural.ts'
 import type { Language } from '../text/cause-text.ts'
 

@@ -40,9 +40,9 @@ export interface ObservedFindings {
   readonly suspects: ReadonlyMap<Chain, readonly Chain[]>
   /** What is only starting or ending. */
   readonly inProgress: readonly Chain[]
-  /** Failures that are over, and suspicions. */
+  /** What is not failing now but is worth a look, such as a recent restart or a suspicious selector. */
   readonly remarks: readonly Chain[]
-  /** Without these, a problem may have been missed, or a cause may be unknown. */
+  /** The objects and lists that were needed but not read. Without them, a problem may have been missed, or a cause may be unknown. */
   readonly unread: readonly Lookup[]
   /** The number of objects that were asked about. */
   readonly examined: number
@@ -150,6 +150,7 @@ const withOneReportOfReplicas = (world: World, chains: readonly Chain[]): readon
     return owner ? JSON.stringify([owner.uid, cause]) : chain
   })
 
+/** Diagnoses the objects of `asked`, or, if `survey` is given, the whole namespace or cluster that it names. */
 function findingsAbout(world: World, asked: Asked, survey: Subject | undefined): ObservedFindings {
   const { objects, needed } = asked
   const chains = survey
@@ -161,11 +162,12 @@ function findingsAbout(world: World, asked: Asked, survey: Subject | undefined):
   const problems = withOneReportOfReplicas(world, faults)
   const inquiry = inquiryInto(world, survey ?? { type: 'cluster' })
   const suspected = problems.map((chain) => [chain, suspectsOf(inquiry, chain)] as const)
-  // Only Events tell of a probe that fails.
+  // The Events of each object's namespace are needed too, because only they tell of a probe that fails. A survey lists them already.
   const events = survey ? [] : objects.flatMap(({ namespace }) => (namespace ? { resource: 'events', namespace } : []))
   const roots = [...chains, ...suspected.flatMap(([, suspects]) => suspects)].map(rootOf)
   const missed = roots.flatMap(({ cause }) => ('lookup' in cause && cause.lookup) || [])
   const { coverage } = storeOf(world)
+  // The faults come first here and are removed again below, which drops each remark that has the root cause of a fault.
   const remarks = withDistinctRoots([...faults, ...remarksAbout(world, survey ?? { type: 'cluster' }, asked)])
   return {
     problems,

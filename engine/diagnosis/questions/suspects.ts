@@ -48,6 +48,7 @@ function objectsOnRoute(world: World, topic: Topic): readonly ObjectReference[] 
   })
 }
 
+/** Adds the mistakes as further chains if the answer has a chain that blames no setting, and as observations if it has no chain at all. */
 export function withSuspects<Found extends Findings>(world: World, findings: Found): Found {
   const { topic, chains, observations = [] } = findings
   const inconclusive = chains.filter(

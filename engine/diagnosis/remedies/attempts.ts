@@ -1,4 +1,9 @@
-/** Tries the proposals for a chain one after the other, until one cures it. */
+/**
+ * Tries the proposals for a problem one after the other, until one cures it.
+ *
+ * A proposal is a change that may fix the root cause of a chain, such as "set the image to `nginx:1.27`". A trial (`trial.ts`) makes that
+ * change in a copy of the world, lets time pass, and diagnoses the copy again.
+ */
 
 import type { World } from '../../cluster/world.ts'
 import type { Chain } from '../model/chain.ts'
@@ -18,14 +23,21 @@ export interface Attempt {
 
 const MAX_PROPOSALS = 4
 
-/** The control of a trial: if new Pods alone cure the symptom, then the edit did not. */
+/**
+ * Tests whether replacing the Pods, without the edits, cures the problem too. An edit of a Pod template also replaces the Pods, so if new
+ * Pods alone are enough, the edit was not the cure. Returns that simpler attempt if it works.
+ */
 function curedByReplacement(baseline: Baseline, edits: Proposal): Attempt | undefined {
   const proposal = replacementAlone(baseline.world, baseline.chain, edits)
   const trial = proposal.length > 0 ? tryProposal(baseline, proposal, { isControl: true }) : undefined
   return trial?.verdict === 'cured' ? { proposal, trial } : undefined
 }
 
-/** Undefined if the root cause has no proposal. */
+/**
+ * The attempts in their order, up to the first that cures the problem. Undefined if the root cause has no proposal, and empty if the
+ * problem cannot be reproduced in the copy.
+ * @param asked The world in which the user has asked the question.
+ */
 export function attemptsFor(asked: World, topic: Topic, chain: Chain): readonly Attempt[] | undefined {
   const proposals = proposalsFor(asked, chain).slice(0, MAX_PROPOSALS)
   if (proposals.length === 0) return undefined

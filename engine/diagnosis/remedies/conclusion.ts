@@ -1,4 +1,9 @@
-/** Decides what to advise after the trials: the change that worked, the cause's written suggestion, or nothing. */
+/**
+ * Decides what `why --fix` advises after it has tried its proposals on copies of the world. Each such try is a trial.
+ *
+ * If a change worked, its commands are shown. If none did, there is still the written suggestion, which is the `fix` sentence of the cause,
+ * such as "Use the name `app-config`". That is withheld too if a trial has made that very change and failed.
+ */
 
 import { definitionOf } from '../causes/lookup.ts'
 import { type Chain, rootOf } from '../model/chain.ts'
@@ -8,7 +13,10 @@ import type { Attempt } from './attempts.ts'
 import type { Proposal } from './proposal.ts'
 import type { Trial } from './trial.ts'
 
-/** Whether the written suggestion says the same. A value that it does not name was a guess, and another value may work. */
+/**
+ * Whether the proposal does what the written suggestion says, which means that the sentence names each value that the proposal sets. A
+ * value that it does not name was a guess, and another value may work.
+ */
 function isSuggested(chain: Chain, proposal: Proposal): boolean {
   const { fix } = wordingOf(rootOf(chain), 'en')
   const isNamed = (value: unknown): boolean =>
@@ -18,6 +26,10 @@ function isSuggested(chain: Chain, proposal: Proposal): boolean {
   return fix === undefined || proposal.every((step) => step.type !== 'set' || isNamed(step.value))
 }
 
+/**
+ * Whether the trials show that the written suggestion does not work. They do if a proposal that follows it has failed. They also do if all
+ * proposals have failed, and either one did harm or the cause says that they cover all that the suggestion can mean (`remediesExhaustFix`).
+ */
 function isSuggestionRefuted(chain: Chain, attempts: readonly Attempt[]): boolean {
   const failed = attempts.filter(({ trial }) => trial.verdict === 'failed')
   if (failed.some(({ proposal }) => isSuggested(chain, proposal))) return true
@@ -26,7 +38,10 @@ function isSuggestionRefuted(chain: Chain, attempts: readonly Attempt[]): boolea
   return failed.some(({ trial }) => trial.isHarmful) || definitionOf(rootOf(chain).cause).remediesExhaustFix === true
 }
 
-/** It has commands only if they removed the cause. The verdict `failed` means that the written suggestion is refuted too. */
+/**
+ * The best trial: one that cured the problem, or else one that removed its cause. Without either, the result has no commands, and its
+ * verdict is `failed` if the written suggestion is refuted too, and `undecided` if that may still be shown.
+ */
 export function conclusionOf(chain: Chain, attempts: readonly Attempt[]): Trial {
   const trials = attempts.map(({ trial }) => trial)
   const best =

@@ -5,6 +5,7 @@ import type { PodSpec } from '../../api/types.generated.ts'
 import { getOwn } from '../../std/own.ts'
 import { fieldValue, type Problem, type Proposal, setFields } from './proposal.ts'
 
+/** A path and its new value. The value `undefined` removes the field. */
 type Field = readonly [FieldPath, unknown]
 
 /** A Pod spec that has failed one check. */
@@ -34,7 +35,7 @@ function supplying({ problem, specPath, contexts }: FailedCheck, field: FieldPat
     .filter(([path]) => fieldValue(problem, path) === undefined)
 }
 
-/** The refusal quotes each capability that the level forbids. */
+/** Removes from `capabilities.add` those that the level forbids, which the admission controller's message quotes. */
 const withoutForbiddenCapabilities = ({ problem, contexts, detail }: FailedCheck): readonly Field[] =>
   contexts.flatMap((context): readonly Field[] => {
     const path = [...context, 'capabilities', 'add']
@@ -49,7 +50,10 @@ const droppingAllCapabilities = ({ problem, contexts }: FailedCheck): readonly F
     .map((context): Field => [[...context, 'capabilities', 'drop'], ['ALL']])
     .filter(([path]) => !((fieldValue(problem, path) ?? []) as readonly string[]).includes('ALL'))
 
-/** By the name that a refusal gives the check. Only the user knows what can replace a volume or a host port, so those have no entry. */
+/**
+ * The edits for each check, by the name that the admission controller gives it. Only the user knows what can replace a volume or a host
+ * port, so those checks have no entry.
+ */
 const CORRECTIONS: Readonly<Record<string, (check: FailedCheck) => readonly Field[]>> = {
   'host namespaces': ({ problem, specPath }) =>
     ['hostNetwork', 'hostPID', 'hostIPC']
@@ -77,10 +81,14 @@ const CORRECTIONS: Readonly<Record<string, (check: FailedCheck) => readonly Fiel
 interface Violation {
   readonly level: string
   readonly checks: readonly string[]
+  /** What the admission controller says about each of `checks`, in the same order. */
   readonly remedies: readonly string[]
 }
 
-/** The trial shows whether the program needs the privileges that this takes away. */
+/**
+ * One proposal with the edits for all failed checks. The program may need the privileges that it takes away, which shows only when the
+ * proposal is tried.
+ */
 export function passPodSecurityChecks(problem: Problem, violation: Violation, user: number | undefined): Proposal {
   const specPath = problem.field
   const spec = specPath && (fieldValue(problem) as PodSpec | undefined)

@@ -10,7 +10,10 @@ import { environmentReferences } from '../workloads/pods/references.ts'
 import { earlierValue } from './earlier-value.ts'
 import { fieldValue, type Problem, type Proposal, setToEach } from './proposal.ts'
 
-/** The Pod in which the cause was seen, or else one with that container that takes a variable from the object. */
+/**
+ * The Pod whose program reads the setting. It is the one in which the cause was seen, or else one in which the cause's container takes a
+ * variable from the ConfigMap or Secret that is to be changed.
+ */
 function readerOf({ world, chain, object, cause }: Problem): ObjectReference | undefined {
   const seen = chain.findLast((link) => link.object?.kind === 'Pod')?.object
   const reads = (container: Container): boolean =>
@@ -23,14 +26,20 @@ function readerOf({ world, chain, object, cause }: Problem): ObjectReference | u
   return seen ?? (pod && workloadReference(pod))
 }
 
-/** A program reads its settings when it starts, so a change outside its Pod template needs a restart. */
+/**
+ * Adds a restart of the workload to each proposal, because a program reads its settings only when it starts. A change of a Pod template
+ * needs none, since it replaces the Pods anyway.
+ */
 export function withRestart(problem: Problem, proposals: readonly Proposal[]): readonly Proposal[] {
   const { world, object } = problem
   const pod = object && podTemplatePathOf(object.kind) ? undefined : readerOf(problem)
   return pod ? proposals.map((steps) => [...steps, { type: 'restart', target: editedWorkload(world, pod) }]) : proposals
 }
 
-/** Proposes the earlier value of the variable, the arguments or the file in which the cause lies, and then each rewriting of it. */
+/**
+ * Proposes new values for the variable, the arguments or the file in which the cause lies: first the value that an earlier revision had,
+ * and then the result of each function in `rewritings` for the present value.
+ */
 export function rewriteSetting(
   problem: Problem,
   rewritings: readonly ((text: string) => string)[],

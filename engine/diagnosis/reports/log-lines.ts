@@ -10,7 +10,7 @@ export const isStackFrame = (line: string): boolean => STACK_FRAME.test(line)
 
 export const isFailureLine = (line: string): boolean => FAILURE.test(line)
 
-/** The level of a line stands near its start. klog writes it as the first letter. */
+/** Whether a line has a level below error. The level stands near its start, and klog writes it as the first letter, as in `W0105`. */
 export const isMinorLine = (line: string): boolean =>
   /\b(?:debug|info|notice|warn|warning)\b|^[IW]\d{4} /i.test(line.slice(0, 100))
 
@@ -21,6 +21,9 @@ export const isMinorLine = (line: string): boolean =>
 export const tellingLine = (log: readonly string[]): string | undefined =>
   log.find((line) => FAILURE.test(line) && !STACK_FRAME.test(line)) ?? log[0]
 
-/** A program that keeps running may only warn of what it waits for, and log requests after that. */
+/**
+ * Like `tellingLine`, but for a program that still runs, so a warning or a line about waiting counts too. Such a program may only warn of
+ * what it waits for, and log requests after that.
+ */
 export const tellingLineWhileRunning = (log: readonly string[]): string | undefined =>
   tellingLine(log.filter((line) => isFailureLine(line) || /\bwarn|\bwaiting\b|^W\d{4} /i.test(line))) ?? log[0]

@@ -5,8 +5,9 @@
  */
 
 /**
- * The first match counts. The kubelet lists one error for each set of credentials, so an answer about the image beats a refusal. If a pattern
- * has a group `text`, only that part is quoted.
+ * Each type of error with its pattern. The first match counts. The kubelet lists one error for each set of credentials that it has tried,
+ * so a message may have several, and those about the image come before those about access. If a pattern has a group `text`, only that part
+ * is quoted.
  */
 const PULL_ERRORS = [
   ['short-name', /short name mode is enforcing|did not resolve to an alias|short-name resolution enforced/],
@@ -78,7 +79,7 @@ export function parsePullError(whole: string): PullError | undefined {
   return undefined
 }
 
-/** An older kubelet says no more than this between two attempts. */
+/** Whether the message is empty or only `Back-off pulling image "…"`. An older kubelet says no more than that between two attempts. */
 export const isBareBackOff = (message: string): boolean => /^(?:Back-off pulling image "[^"]*")?$/.test(message)
 
 /** Tells the Event that has the runtime's error from those that only name the state, such as `Error: ErrImagePull`. */

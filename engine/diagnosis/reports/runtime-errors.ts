@@ -9,13 +9,16 @@ import { type ExecFailure, parseExecFailure } from './container-failures.ts'
 /** The limit bounds the time that the patterns take. */
 const MAX_MESSAGE_LENGTH = 2000
 
-/** CRI-O quotes the runtime's log line, with its quotation marks escaped. */
+/** Turns `\"` back into `"`. CRI-O quotes the runtime's log line, with its quotation marks escaped. */
 export const unescaped = (message: string): string => message.slice(0, MAX_MESSAGE_LENGTH).replaceAll('\\"', '"')
 
 const NOT_EXECUTABLE =
   /open executable: (?:Permission denied|Operation not permitted)|`([^`]*)` (?:exists but it is not executable|is not a regular file)/
 
-/** @param written The command in the Pod, because some messages of crun name none. */
+/**
+ * Recognises that a command was not found or is not executable, in the words of runc or else of crun.
+ * @param written The command in the Pod's spec. It is needed because some messages of crun name none.
+ */
 export function parseRuntimeExecFailure(whole: string, written: string | undefined): ExecFailure | undefined {
   const message = unescaped(whole)
   const [missing, named] = /executable file (?:`([^`]*)` )?not found/.exec(message) ?? []
@@ -72,7 +75,7 @@ export interface ProbeError {
   readonly text: string
 }
 
-/** The kubelet merges many similar Events of a Pod into one. */
+/** Removes the prefix that a message gets when the kubelet merges many similar Events of a Pod into one. */
 export const withoutMergeNote = (message: string): string => message.replace(/^\(combined from similar events\): /, '')
 
 /** What the message of an Unhealthy Event has after `Readiness probe failed: `. */

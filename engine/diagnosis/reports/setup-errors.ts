@@ -62,5 +62,5 @@ export const parseSandboxError = (message: string): SetupError<SandboxProblem> |
 export const parseFailedVolume = (message: string): string | undefined =>
   / for volume "([^"]{1,253})"/.exec(message)?.[1]
 
-/** It names the volumes for which the kubelet has waited, and no reason. */
+/** Whether the message is that of a timeout, which names the volumes for which the kubelet has waited, and no reason. */
 export const isMountTimeout = (message: string): boolean => message.includes('Unable to attach or mount volumes')

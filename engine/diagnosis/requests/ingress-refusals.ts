@@ -25,7 +25,10 @@ const SOURCE_RANGES = ['allowlist-source-range', 'whitelist-source-range', 'deny
 /** A cause, and the annotation in which it lies. */
 type Refusal = readonly [Cause, SettingName]
 
-/** @param got Whether the user's command printed this status, and the backend is not what sent it. */
+/**
+ * The refusal that an annotation causes, if the user's command got its status or the request declares a body that is too large.
+ * @param got Whether the user's command printed this status, and the backend is not what sent it.
+ */
 function confirmedRefusal(
   { ingress, settings }: AppliedIngress,
   request: HttpRequest,
@@ -45,7 +48,11 @@ function confirmedRefusal(
   return [{ type: 'ingress-password-required', name, secret: settings('auth-secret') ?? '' }, 'auth-secret']
 }
 
-/** `backendStatus` is what the backend itself answers, which is no refusal of the controller. */
+/**
+ * Names the annotation because of which the controller refuses the request, or a Secret for passwords that it cannot use. Undefined if
+ * neither applies.
+ * @param backendStatus What the backend itself answers. That status is not taken for a refusal by the controller.
+ */
 export function ingressRefusalLink(
   { world, asked }: Inquiry,
   applied: AppliedIngress,

@@ -32,6 +32,10 @@ const withoutCustomerEvidence = (chain: Chain): Chain =>
     evidence: link.evidence.filter(({ command }) => !command.includes(CUSTOMER_POD.metadata.namespace!)),
   }))
 
+/**
+ * Finds a ready Pod of the Service that does not run WordPress. If another application among its Pods does, the selector is too wide.
+ * Otherwise the image is wrong.
+ */
 function otherProgramChains({ world }: Inquiry, service: Service): readonly Chain[] {
   const pods = readyPodsOf(world, service)
   const other = pods.find((pod) => !wordpressImage(pod))
@@ -54,7 +58,8 @@ function visitChains(inquiry: Inquiry): readonly Chain[] {
   }
   const ofCustomer = whyFailsInNamespace(inquiry, 'default', destinationOfUrl(SHOP_URL), CUSTOMER_POD)
   if (!service || ofCustomer.length > 0) return ofCustomer.map(withoutCustomerEvidence)
-  // A policy may block the node although it admits the customer.
+  // The request is also traced from the node at which it enters. A NetworkPolicy that blocks it there is ignored, because a policy may
+  // block the node although it admits the customer.
   const ofNetwork = whyFailsAtEntry(inquiry, SHOP_URL).filter((chain) => !isDenied(chain))
   return orElse(ofNetwork, () => otherProgramChains(inquiry, service))
 }

@@ -25,7 +25,10 @@ import { whyFailsFromNode } from './request.ts'
 import { newWalk, sendFromPod } from './responses.ts'
 import { whyFailsFromWorkstation } from './workstation.ts'
 
-/** The request as it is sent by the node at which it enters the cluster. */
+/**
+ * Why a request fails if it is sent by the node at which traffic enters the cluster. If no node works, or the host is not a Service, the
+ * request is traced from the namespace `default` instead.
+ */
 export function whyFailsAtEntry(inquiry: Inquiry, url: string): readonly Chain[] {
   const { world } = inquiry
   const destination = destinationOfUrl(url)
@@ -36,6 +39,7 @@ export function whyFailsAtEntry(inquiry: Inquiry, url: string): readonly Chain[]
     : whyFailsInNamespace(inquiry, 'default', destination)
 }
 
+/** Traces one request from where the source sends it: a calling Pod, the workstation for a published address, or else a node. */
 function singleRequestChains(inquiry: Inquiry, { url, from }: TrafficSource): readonly Chain[] {
   const { world } = inquiry
   const destination = destinationOfUrl(url)
@@ -46,7 +50,7 @@ function singleRequestChains(inquiry: Inquiry, { url, from }: TrafficSource): re
     : whyFailsAtEntry(inquiry, url)
 }
 
-/** The limit of a server that the load exceeds. A single request would not show it. */
+/** Reports a limit of a server that the load exceeds. A single request would not show it. */
 function loadChains({ reason, subject }: TrafficCause): readonly Chain[] {
   const limit = SERVER_LIMITS.find((one) => one === reason)
   return limit

@@ -22,6 +22,7 @@ import { parseSchedulerMessage, symptomsIn } from '../reports/symptoms.ts'
 /** A component that works responds to a new object within this time. */
 export const RESPONSE_SECONDS = 60
 
+/** The chain that says that a component of the control plane has not responded. Its Lease shows whether it still runs. */
 export const silentComponent = (component: 'kube-scheduler' | 'kube-controller-manager'): Chain => [
   {
     cause: { type: 'component-silent', component },

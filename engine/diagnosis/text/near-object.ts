@@ -1,4 +1,7 @@
-/** The sentence that follows the statement that an object is missing. It is empty if nothing resembles that object. */
+/**
+ * The sentence that follows the statement that an object is missing, such as "There is one named `app-config`." It is empty if nothing
+ * resembles that object.
+ */
 
 import type { NearObject } from '../model/near-object.ts'
 import { code } from './cause-text.ts'

@@ -9,8 +9,8 @@ import { getShows } from '../model/evidence.ts'
 import { workloadReference } from '../model/pod-owner.ts'
 
 /**
- * Some people write such a schedule on purpose, for a CronJob that they only start by hand. So it is a problem for a user who asks about
- * that CronJob, and otherwise an observation.
+ * Reports a CronJob that is not suspended and will never be due. Some people write such a schedule on purpose, for a CronJob that they only
+ * start by hand. So it is a problem for a user who asks about that CronJob, and is otherwise only pointed out.
  */
 export function impossibleScheduleLink(world: World, cronJob: CronJob): Link | undefined {
   const { schedule = '', suspend } = cronJob.spec ?? {}

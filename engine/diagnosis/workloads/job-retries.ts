@@ -1,4 +1,6 @@
-/** A Job is built to try again, so on a real cluster its first failures are no problem yet. */
+/**
+ * Treats the first two failures of a Job on a real cluster as work in progress, and not as a problem, because a Job is built to try again.
+ */
 
 import type { Job, Pod } from '../../api/types.generated.ts'
 import { isObserved, type World } from '../../cluster/world.ts'
@@ -6,10 +8,10 @@ import type { Chain } from '../model/chain.ts'
 import { controllingWorkload, workloadReference } from '../model/pod-owner.ts'
 import { hasExitedWithError, statusesOf } from '../readiness/pod-problems.ts'
 
-/** With the usual back-off, a fault that lasts has caused so many failures after half a minute. */
+/** From this many failures on, a Job has a problem. With the usual back-off, a fault that lasts gets there in half a minute. */
 const FAILURES_OF_A_PROBLEM = 3
 
-/** Undefined if the Job has no failures, or enough of them to count as a problem. */
+/** Says that the Job is trying again. Undefined in a simulated world, and if the Job has no failures or enough to count as a problem. */
 export const retryChain = (world: World, job: Job, failures: number): Chain | undefined =>
   isObserved(world) && failures > 0 && failures < FAILURES_OF_A_PROBLEM
     ? [{ cause: { type: 'job-retries', failures }, object: workloadReference(job), evidence: [] }]

@@ -13,7 +13,7 @@ import { topWorkloadOf } from '../model/pod-owner.ts'
 import { commandLineOf } from './pods/exits.ts'
 import type { PodContainer } from './pods/pod-container.ts'
 
-/** With only one sign, a container has to outlast the other by so many seconds, and by so many times the other's run. */
+/** With only one sign, a container must have run alone for 300 seconds, and for ten times as long as the finished one took. */
 const LONG_SECONDS = 300
 const LONG_FACTOR = 10
 
@@ -43,7 +43,8 @@ export function isObservedSidecar({ world, pod, container }: PodContainer, finis
   const { startedAt, finishedAt } = finished.status.state?.terminated ?? {}
   const secondsAlone = secondsSince(world, finishedAt)
   const secondsOfTask = secondsSince(world, startedAt) - secondsAlone
-  // A CronJob that has skipped a run since then supports another sign. It is none by itself, because a slow worker has the same effect.
+  // If the CronJob has skipped a run since the task ended, one sign counts as much as two. A skipped run is no sign by itself, because a
+  // slow worker has the same effect.
   const skip = latestEventOf(world, topWorkloadOf(world, pod), 'JobAlreadyActive')
   const hasSkippedRun = skip !== undefined && secondsSince(world, skip.lastTimestamp) < secondsAlone
 

@@ -52,6 +52,7 @@ const evictionsByCreator = memoize((store: Store) =>
  */
 function recordedEvictions(world: World, creator: KubeObject, pods: readonly Pod[]): readonly Eviction[] {
   const { name, namespace } = creator.metadata
+  // Kubernetes generates the random characters without vowels.
   const suffix = creator.kind === 'StatefulSet' ? /^\d+$/ : /^[b-df-hj-np-tv-xz2-9]{5}$/
   const podsByUid = new Map(pods.map((pod) => [pod.metadata.uid, pod]))
   return (evictionsByCreator(storeOf(world)).get(keyFor(namespace, name)) ?? []).flatMap((event) => {
@@ -89,7 +90,10 @@ function isOngoingLoop(latest: Eviction, earlier: readonly Eviction[]): boolean 
   })
 }
 
-/** @param creator The controller that creates `pods`, such as a ReplicaSet. */
+/**
+ * One chain if the evictions are still going on, with the reason of the latest as its root cause. None in a simulated world.
+ * @param creator The controller that creates `pods`, such as a ReplicaSet.
+ */
 export function repeatedEvictionChains(world: World, creator: KubeObject, pods: readonly Pod[]): readonly Chain[] {
   if (!isObserved(world)) return []
   const found = [...recordedEvictions(world, creator, pods), ...pods.flatMap((pod) => evictionOf(world, pod))]

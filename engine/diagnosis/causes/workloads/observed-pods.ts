@@ -1,4 +1,7 @@
-/** The causes in Pods of a real cluster, of whose programs only the kubelet's reports are known. */
+/**
+ * Defines causes that are found only in the Pods of a real cluster, such as an image for another processor or a broken network plugin.
+ * kubefold cannot look into a real program, so where the kubelet's report allows several explanations, the sentences name them all.
+ */
 
 import { code, type Language } from '../../text/cause-text.ts'
 import { changeEn, changeZh, listEn, listZh } from '../../text/places.ts'
@@ -24,7 +27,7 @@ export type ObservedPodCause =
       readonly otherPorts: readonly number[]
       /** The kubelet does not say why a gRPC connection has failed. */
       readonly isGrpc: boolean
-      /** How long the probe lets a start take. */
+      /** How many seconds the program may take to start before the probe's failures have an effect. */
       readonly seconds: number
     })
   | (OfContainer & { readonly type: 'probe-lacks-grpc-health'; readonly probe: ProbeField })
@@ -79,7 +82,9 @@ const SANDBOX_PROBLEMS: Readonly<Record<SandboxProblem, Record<Language, readonl
   },
 }
 
-/** The runtime puts its own steps before the plugin's error. */
+/**
+ * Drops the start of the runtime's message, up to the 64 hexadecimal digits of the sandbox's ID. The plugin's own error follows that ID.
+ */
 const innermostError = (message: string): string => code(message.replace(/^.{0,400}?[\da-f]{64}\W{1,4}/, ''))
 
 export const OBSERVED_POD_CAUSES: CauseDefinitions<ObservedPodCause> = {

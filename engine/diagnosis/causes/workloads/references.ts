@@ -1,4 +1,7 @@
-/** A Pod refers to a ConfigMap, a Secret or a key that does not exist. No remedy invents a value. */
+/**
+ * Defines the causes for a Pod that refers to a ConfigMap, a Secret or a key that does not exist. No remedy invents a value: each uses a
+ * similar name that exists, or the name that an earlier revision had.
+ */
 
 import { allContainers } from '../../../api/pod-template.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
@@ -20,6 +23,7 @@ export type ReferenceCause =
       readonly kind: string
       readonly name: string
       readonly namespace: string
+      /** The object that may have been meant. */
       readonly near: NearObject | undefined
       readonly existing: readonly string[]
     }
@@ -56,7 +60,7 @@ function fixZh(cause: MissingObject, link: Link): string {
   return `请在命名空间 ${code(cause.namespace)} 中创建 ${named(cause)}，或引用其中已有的对象。`
 }
 
-/** The keys of an object that Pods name, each with the UID of the Pod's workload. */
+/** The keys of a ConfigMap or a Secret that Pods refer to, each with the UID of the Pod's workload. */
 function keysInUse(world: World, namespace: string | undefined, kind: string, name: string) {
   const pods = allPods(world).filter(({ metadata }) => metadata.namespace === namespace)
   return pods.flatMap((pod) =>
@@ -101,7 +105,8 @@ export const REFERENCE_CAUSES: CauseDefinitions<ReferenceCause> = {
       const meant = similarKey ?? unused.find(isRenamed)
       const users = unique(used.filter((use) => use.key === key).map(({ workload }) => workload))
       if (meant === undefined || users.length < 2) return setToEach(problem, [meant, earlierValue(problem)])
-      // The other workloads would fail in the same way at their next start.
+      // Several workloads need the missing key, and the others would fail in the same way at their next start. So the value is copied to
+      // that key in the ConfigMap or Secret, instead of changing the reference of one workload.
       const target = { resource: kind === 'Secret' ? 'secrets' : 'configmaps', kind, name, namespace }
       const copy: Proposal = [{ type: 'copy-key', target, from: meant, key }]
       return [copy]

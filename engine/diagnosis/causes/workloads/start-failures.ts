@@ -8,6 +8,7 @@ type Phrase = Readonly<Record<Language, string>>
 /** A plain number below this is a plausible count of mebibytes, such as `512` for 512Mi. */
 const SMALLEST_MEANT_AS_BYTES = 2 ** 16
 
+/** The advice for a memory limit that is too low to start a container. The usual mistakes are `512m` and `512` for `512Mi`. */
 export function lowMemoryLimitFix(limit: string): Phrase {
   if (limit.endsWith('m')) {
     const meant = code(`${limit.slice(0, -1)}Mi`)

@@ -53,7 +53,10 @@ export function isLastingFailure(subject: PodContainer, type: ProbeFaultType, ro
   return isRepeated(latest) && secondsRunning(subject) >= LOADING_SECONDS
 }
 
-/** For a ready container. The kubelet restarts none for a probe that it cannot run, so only the Events show that fault. */
+/**
+ * Whether a ready container has a liveness probe that can never pass, and that has failed since the container started. The kubelet restarts
+ * no container for a probe that it cannot run, so only the Events show that fault.
+ */
 export const hasHopelessLivenessProbe = (subject: PodContainer, link: Link | undefined): boolean =>
   link !== undefined &&
   canNeverPass(link) &&

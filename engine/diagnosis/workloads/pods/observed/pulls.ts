@@ -32,7 +32,7 @@ const PULL_SECRET_TYPES: readonly unknown[] = [DOCKER_CONFIG_SECRET_TYPE, DOCKER
 const pullSecretsOf = ({ pod }: PodContainer): readonly string[] =>
   (pod.spec.imagePullSecrets ?? []).flatMap(({ name }) => name || [])
 
-/** A pull Secret that the kubelet passes over. */
+/** Finds a pull Secret that the kubelet cannot use, because it does not exist or because none has the type for registry credentials. */
 function unusableSecretLink(subject: PodContainer): Link | undefined {
   const { world, pod, container } = subject
   const { namespace = '' } = pod.metadata
@@ -56,6 +56,10 @@ function accessCause(subject: PodContainer, image: string, registry: string, err
   return { type: 'image-access-denied', image, registry, pullSecrets, isAnonymous: error.hasSentCredentials === false }
 }
 
+/**
+ * The chain for a registry that has refused access. It ends at the pull Secret if that is unusable. If the Secrets were not read, the cause
+ * says that they could explain it.
+ */
 function accessChain(subject: PodContainer, image: string, registry: string, error: PullError): Chain {
   const cause = accessCause(subject, image, registry, error)
   const refusal = {
@@ -71,7 +75,7 @@ function accessChain(subject: PodContainer, image: string, registry: string, err
   return [{ ...refusal, cause }, ...(secret ? [secret] : [])]
 }
 
-/** Undefined if the registry has refused access. */
+/** The cause that the runtime's error stands for. Undefined if the registry has refused access, which `accessChain` explains. */
 function imageCause(
   subject: PodContainer,
   image: string,
@@ -92,7 +96,7 @@ function imageCause(
         ? { type: 'image-tag-not-found', image, tag: digest ?? tag ?? 'latest', similarImage: undefined }
         : { type: 'image-not-in-registry', image, registry, lacksRepository: type === 'no-repository' }
     case 'denied': {
-      // No official image is private.
+      // No official image is private, so for one of those, a denial means that it does not exist.
       const name = /^docker\.io\/library\/([^/]+)$/.exec(repository)?.[1]
       if (name === undefined) return undefined
       return { type: 'image-not-found', image, mayBePrivate: false, similarImage: similarOfficialImage(image, name) }
@@ -107,6 +111,9 @@ function imageCause(
   }
 }
 
+/**
+ * Explains a failed pull. The cause is `unknown` if the message is not recognised. Throws if only Events have it, and they were not read.
+ */
 export function observedPullChain(subject: PodContainer, image: string, reference: ImageReference): Chain {
   const { world, pod } = subject
   const message = waitingMessageOf(subject)

@@ -23,7 +23,10 @@ interface Refusal {
   readonly path: FieldPath
 }
 
-/** Empty unless the server is known to listen on the port at no other address. */
+/**
+ * The loopback addresses at which the server listens on the port, according to its log or else its arguments and variables. Empty if that
+ * is not known, or if it listens at any other address too.
+ */
 function loopbackAddressesOf(subject: PodContainer, port: number): readonly string[] {
   const announced = announcedListenersIn(observedLogOf(subject)).filter((listener) => listener.port === port)
   const listeners =

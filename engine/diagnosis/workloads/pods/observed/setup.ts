@@ -18,7 +18,7 @@ import { symptomsIn } from '../../../reports/symptoms.ts'
 import { isTransientError } from '../../../reports/transient-errors.ts'
 import { podDescriptionShows, podLink, SETUP_FAILURES, warningsOf } from '../pod-container.ts'
 
-/** For so long, the kubelet's next attempt is expected to succeed. */
+/** During the first minute of a start, the kubelet's next attempt is expected to succeed. */
 const RETRY_SECONDS = 60
 
 /** A driver that is missing may be starting on a new node, and a server may be starting too. */
@@ -58,7 +58,7 @@ export const lastingSetupFailures = (world: World, pod: Pod): readonly Event[] =
     .filter((event) => !isOver(world, pod, event) && !mayPass(world, pod, event.message ?? ''))
     .toSorted((one, other) => Number(isVague(one)) - Number(isVague(other)))
 
-/** A message about the ConfigMap or Secret of a volume, whose state the objects show better. */
+/** Whether the Event says that the ConfigMap or Secret of a volume, or a key of it, is missing. The objects themselves show that better. */
 export function isAboutVolumeData(pod: Pod, { message = '' }: Event): boolean {
   const failed = parseFailedVolume(message)
   const { configMap, secret, projected } = pod.spec.volumes?.find(({ name }) => name === failed) ?? {}
@@ -76,6 +76,7 @@ const SOURCE_FIELDS: Readonly<Record<MountProblem, readonly string[]>> = {
   'csi-driver-missing': ['csi', 'driver'],
 }
 
+/** The cause of a failed mount, placed in the Pod's volume or else in the PersistentVolume. Undefined if the message is not recognised. */
 export function mountLink(world: World, pod: Pod, { message = '' }: Event): Link | undefined {
   const error = parseMountError(message)
   const volume = parseFailedVolume(message)

@@ -21,6 +21,7 @@ import {
 } from '../pod-container.ts'
 import { waitingMessageOf } from './pulls.ts'
 
+/** The cause if `line` says that the kernel could not run the command, because of its format or a missing interpreter. */
 function loadFailureLink(subject: PodContainer, line: string, evidence?: readonly Evidence[]): Link | undefined {
   const failure = parseLoadFailure(line)
   if (!failure) return undefined
@@ -40,7 +41,10 @@ function refusedMountChain(subject: PodContainer, message: string): Chain | unde
   return subPath ? [link, subPath] : [link]
 }
 
-/** @param message The runtime's. containerd reports it when the container starts, and CRI-O when it is created. */
+/**
+ * Explains an error of the container runtime: the command is missing or cannot be run, or a mount is refused. Any other is `unknown`.
+ * @param message The runtime's error. containerd reports it when the container starts, and CRI-O when it is created.
+ */
 export function runtimeErrorChain(subject: PodContainer, message: string): Chain {
   const { pod, container } = subject
   const failure = parseRuntimeExecFailure(message, container.command?.[0])
@@ -51,14 +55,15 @@ export function runtimeErrorChain(subject: PodContainer, message: string): Chain
   return link ? [link] : (refusedMountChain(subject, message) ?? [podLink(pod, { type: 'unknown' }, [])])
 }
 
-/** The reasons of containerd and of cri-dockerd. */
+/** The reasons that containerd and cri-dockerd give for a container that they could not start. */
 const START_ERRORS: readonly unknown[] = ['StartError', 'ContainerCannotRun']
 
-/** Undefined if the program itself has run. */
+/** Explains a container that ended before its program could run. Undefined if the program itself has run. */
 export function failedStartChain(subject: PodContainer): Chain | undefined {
   const { reason, message = '', exitCode } = lastTerminationOf(subject.status) ?? {}
   if (START_ERRORS.includes(reason)) return runtimeErrorChain(subject, message)
-  // The runtime's error is then the container's only output. A program may report the same of one of its children.
+  // An error such as `exec format error` may also be in the log. It counts only as the sole line, because a program that does run may
+  // report the same of one of its children.
   const [line, ...earlier] = observedOutputOf(subject)
   if (!exitCode || line === undefined || earlier.length > 0) return undefined
   const link = loadFailureLink(
