@@ -1,4 +1,4 @@
-/** The parts of a chart that need no interaction. */
+/** The parts of a chart that need no interaction: lines and areas of steps, the vertical axis, and the legend. */
 import { h, type VNode } from 'preact'
 import { countTicks } from './format.ts'
 
@@ -8,9 +8,11 @@ export interface Span {
   readonly to: number
 }
 
+/** The SVG path of a line that is level during each span, and jumps vertically to the next. */
 export const stepLine = <S extends Span>(spans: readonly S[], y: (span: S) => number): string =>
   spans.map((span, index) => `${index === 0 ? `M${span.from} ` : 'V'}${y(span)}H${span.to}`).join('')
 
+/** The SVG path of one rectangle for each span, between the heights `low` and `high`. */
 export const stepArea = <S extends Span>(
   spans: readonly S[],
   low: (span: S) => number,

@@ -19,12 +19,14 @@ export const clockTime = (millis: number): string =>
 const TIME_STEPS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800].map((seconds) => seconds * 1000)
 const COUNT_STEPS = [1, 10, 100, 1e3, 1e4, 1e5, 1e6].flatMap((power) => [power, 2 * power, 5 * power])
 
+/** The multiples of a round step between `from` and `to`. The step is the smallest that gives at most `most` intervals. */
 function ticks(steps: readonly number[], from: number, to: number, most: number): readonly number[] {
   const step = steps.find((one) => (to - from) / one <= most) ?? Math.ceil((to - from) / most)
   const first = Math.ceil(from / step)
   return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, index) => (first + index) * step)
 }
 
+/** The times to label on an axis that is `width` pixels wide, with about 64 pixels or more for each. */
 export const timeTicks = (from: number, to: number, width: number): readonly number[] =>
   ticks(TIME_STEPS, from, to, Math.max(2, width / 64))
 

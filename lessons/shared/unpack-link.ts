@@ -16,7 +16,9 @@ export interface LinkRefusal {
 
 const TOO_LARGE: LinkRefusal = { limit: 'size', max: 32_000_000 }
 
-/** Far from the end of the JavaScript stack. The files in a link are strings, so their own nesting does not count. */
+/**
+ * This depth is far below what would overflow the JavaScript stack. The files in a link are strings, so their own nesting does not count.
+ */
 const TOO_DEEP: LinkRefusal = { limit: 'depth', max: 500 }
 
 /** Returns a function that takes the successive pieces of a JSON text, and tells when they exceed a limit. */

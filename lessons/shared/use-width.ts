@@ -2,7 +2,7 @@
 import type { RefObject } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 
-/** It is `expected` on the server, and until the element has been shown. */
+/** The width of the element in pixels. It is `expected` on the server, and until the element has been shown. */
 export function useWidth(element: RefObject<Element>, expected: number): number {
   const [width, setWidth] = useState(expected)
   useLayoutEffect(() => {

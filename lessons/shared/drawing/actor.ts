@@ -1,4 +1,10 @@
-/** Draws an actor: its circle, its name and its message. While it waits, a ring around the circle runs out. */
+/**
+ * Draws an actor, which is someone who does something in a cluster: a controller, the scheduler, a kubelet, or the reader's own command.
+ *
+ * It is a circle with an icon, followed by its name and a message, as in "Scheduler 3 chooses node-1 for web D". The number gives the
+ * order of events. It is that of the step (`acts/steps.ts`), so acts that are told together share one. While the actor waits, for example
+ * for a back-off, a ring around the circle shows the time that is left. `acts/drawn-actors.ts` decides what it says.
+ */
 import { type ComponentChildren, h } from 'preact'
 import { el } from '../markup.ts'
 import type { ActorLook, Box } from './model.ts'
@@ -18,6 +24,7 @@ function circle({ icon, state, timeLeft }: ActorLook): ComponentChildren {
       class: 'drawing-ring',
       ...middle,
       r: RING_RADIUS,
+      // The ring counts as 100 long, so the length of its dash is the time left in percent. The rotation makes it start at the top.
       pathLength: 100,
       'stroke-dasharray': `${Math.round(100 * clamp(timeLeft, 0, 1))} 100`,
       transform: `rotate(-90 ${ICON_MIDDLE} ${ICON_MIDDLE})`,
@@ -35,7 +42,7 @@ function circle({ icon, state, timeLeft }: ActorLook): ComponentChildren {
 /** A name such as `web A`, `web…55dzf` or `node-1`. */
 const NAME = /([a-z][\w-]* [A-Z]{1,2}\b|\w+(?:[-…]\w+)+)/
 
-/** A line does not break inside a name, unless the name is longer than the line. */
+/** Wraps each name in an element, so that a line does not break inside it unless it is longer than the line. */
 const withWholeNames = (message: string): ComponentChildren =>
   message.split(NAME).map((part, index) => (index % 2 === 1 ? el('span.drawing-whole', part) : part))
 

@@ -14,7 +14,7 @@ export type Attributes = Readonly<Record<string, unknown>>
 export interface Canvas {
   readonly layout: Layout
   readonly language: DrawingLanguage
-  /** Undefined for a target that is no button. */
+  /** The attributes that make a box, an area or a link a button. Undefined if the reader cannot click it. */
   readonly buttonFor: (target: Target) => Attributes | undefined
 }
 
@@ -45,7 +45,9 @@ const SIGNS = {
   barrier: 'M-5 0H5',
 }
 
-/** A small round sign. One that sticks out of a button takes that button's clicks. */
+/**
+ * A small round sign, such as the cross on a failing link. If it sticks out of a button, pass that `button`, so that a click on it counts.
+ */
 export const sign = (
   layout: Layout,
   { x, y }: Point,

@@ -1,4 +1,7 @@
-/** Draws the panel around the records of the API server, and the headings that set them apart from what really runs. */
+/**
+ * Draws the division of a drawing into two sections. A panel at the top, "What Kubernetes knows", has the records in the API server, and
+ * "What really runs" is below it. A drawing without `knowledge` has no division.
+ */
 import { type ComponentChildren, h } from 'preact'
 import { type Canvas, percentOf } from './canvas.ts'
 import { DIVISION_TEXTS } from './descriptions.ts'
@@ -8,7 +11,7 @@ import { GAP } from './sizes.ts'
 /** From the top of a section to the baseline of its heading. */
 const BASELINE = 16
 
-/** Explains the hatching, while a record has it. */
+/** The legend that explains the hatching of a record that is out of date. It appears only while there is such a record. */
 function legend({ layout, language }: Canvas): ComponentChildren {
   const hasOutdated = [...layout.places.values()].some(({ item }) => !isArea(item) && item.isOutdated)
   const attributes = { class: 'drawing-section is-legend', x: percentOf(layout, layout.width - GAP), y: BASELINE }

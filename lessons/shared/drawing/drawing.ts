@@ -1,4 +1,7 @@
-/** Draws a cluster, on the server or in the browser. It is as wide as its parent, and as high as its content. */
+/**
+ * The component that draws a cluster, on the server or in the browser. It takes the plain data of `model.ts`, places it with `layout.ts`,
+ * and handles the focus, the selection and the menu of actions. It is as wide as its parent, and as high as its content.
+ */
 import { type ComponentChildren, h, type RefObject } from 'preact'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useWidth } from '../use-width.ts'
@@ -20,14 +23,14 @@ export interface DrawingProps {
   readonly language: DrawingLanguage
   /** The width in pixels for which it is laid out until a script has measured it. */
   readonly expectedWidth?: number | undefined
-  /** Stops the requests where they are. */
+  /** Stops the moving dots that stand for requests. */
   readonly isPaused?: boolean | undefined
   readonly selected?: string | undefined
   readonly onSelect?: ((id: string) => void) | undefined
   readonly onAction?: ((id: string, action: string) => void) | undefined
   /** The pointer or the focus has entered a button, or has left it. */
   readonly onPoint?: ((id: string | undefined) => void) | undefined
-  /** Draws on top of it. */
+  /** Returns further content, which is drawn on top of the drawing. */
   readonly overlay?: ((layout: Layout) => ComponentChildren) | undefined
 }
 

@@ -12,6 +12,7 @@ export function moveFocus(event: KeyboardEvent): void {
   const candidates = (event.key === 'ArrowUp' || event.key === 'ArrowDown' ? all : []).flatMap((button) => {
     const { x, top, bottom } = button.getBoundingClientRect()
     const gap = step > 0 ? top - origin.bottom : origin.top - bottom
+    // Only buttons in that direction count, with a pixel of tolerance. The vertical distance weighs double, which favours the next row.
     return gap < -1 ? [] : { button, distance: 2 * gap + Math.abs(x - origin.x) }
   })
   const next = candidates.sort((a, b) => a.distance - b.distance)[0]?.button ?? all[all.indexOf(from) + step]

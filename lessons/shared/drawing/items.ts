@@ -55,7 +55,7 @@ function line({ text, tone, fill, isData, wraps }: Line): ComponentChildren {
   )
 }
 
-/** Only for a kind that has no shape of its own. */
+/** The icon beside the text of a box. A Pod, a Service, a node or a disk gets none, because its shape already shows the kind. */
 function icon(item: Item): ComponentChildren {
   if (['Pod', 'Service', 'Node'].includes(item.kind) || isDisk(item) || !kindNamed(item.kind)) return null
   return h(
@@ -76,16 +76,22 @@ const part = ({ kind, name, caption, status, tone = 'normal', lines, mountsVolum
     ),
   )
 
-/** Pods differ at the end of their names, so a long name loses its middle. An ellipsis of its own goes with it, or there would be two. */
+/**
+ * Splits a name into its start and its end, such as `web` and `-55dzf`, so that the CSS can cut off the start's last letters and keep the
+ * end, in which Pods differ. If the name already has an ellipsis, that belongs to the start, or a cut name would show two.
+ */
 function podName(name: string): ComponentChildren {
   const start = /^.+(?=-\w{1,5}$| \w{1,2}$)|^.+…(?=\w{1,5}$)/.exec(name)?.[0] ?? ''
   return el('span.drawing-name.is-split', el('span', start), el('span', name.slice(start.length)))
 }
 
-/** The smallest text is this much narrower than the usual one. */
+/** The width of the smallest text, as a share of the usual width. */
 const TIGHT_TEXT = 0.76
 
-/** A Pod that is too narrow for its state has a sign instead. Its tooltip still has the word. The start of a failure says more than a sign. */
+/**
+ * The status to write on a box. A Pod that is too narrow for it gets a sign such as ✓, and its tooltip still has the word. A failure is
+ * never replaced, because even the start of its name says more than a sign.
+ */
 function fittingStatus(box: Box, width: number): string | undefined {
   const isCut = box.kind === 'Pod' && box.tone !== 'bad' && TIGHT_TEXT * statusWidth(box) > width - GAP / 2
   return isCut ? TILE_SIGNS[box.tone ?? 'normal'] || '·' : box.status
@@ -121,7 +127,7 @@ const areaContent = ({ caption, name, status, lines = [] }: Area): ComponentChil
   lines.length > 0 && el('span.drawing-lines', spaced(lines.map(line))),
 ]
 
-/** The outlines that a border cannot follow. */
+/** Draws the cylinder of a disk or the hexagon of a Service. Other shapes need no path, because a CSS border can draw them. */
 function outline({ layout }: Canvas, place: Place): ComponentChildren {
   const { item, width, height } = place
   const shape = shapeOfItem(item)
@@ -139,11 +145,11 @@ const paintOf = (item: Item): Attributes => ({
   'data-emphasis': item.emphasis,
 })
 
-/** It lies below the links, and the area's text lies above them. */
+/** The background of an area. It is drawn separately, because it lies below the links, while the area's text lies above them. */
 export const areaGround = ({ layout }: Canvas, place: Place): ComponentChildren =>
   h('rect', { class: 'drawing-ground', rx: 10, ...paintOf(place.item), ...placed(layout, place) })
 
-/** Text becomes smaller before it is cut off. */
+/** The CSS classes that make the text of a narrow item smaller before it has to be cut off. */
 function textSizeClasses({ item, width }: Place): string {
   if (shapeOfItem(item) === 'Actor') return isNarrowActor(width) ? ' is-stacked' : ''
   const { name, lines = [] } = item

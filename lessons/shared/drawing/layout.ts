@@ -142,9 +142,10 @@ interface Section {
   readonly spaceBetween: (above: Band, items: readonly Item[]) => number
 }
 
-/** Its rows leave room only for the arrows of actors. */
+/** The section "What Kubernetes knows". Its rows leave room only for the arrows from actors, such as controllers, to the records. */
 const PANEL: Section = { top: HEADING, margin: GAP, spaceBetween: () => 2 * GAP }
 
+/** Places the items of one band, which is a row or the part of one that fits the width. */
 function placeRow(
   { width: fullWidth, bands, places }: Placement,
   items: readonly Item[],

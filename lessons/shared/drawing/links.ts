@@ -46,7 +46,10 @@ function arrowhead(points: readonly Point[]): string {
   return pathOf([barb(-0.55), tip, barb(0.55)])
 }
 
-/** Requests go downwards unless an arrow says otherwise. */
+/**
+ * Draws the line of a link. Requests go downwards as a rule, so their link gets an arrowhead only if it runs upwards or across. A grant and
+ * an act always have one, and a mount and a wait never do.
+ */
 export function drawWire({ link, points }: Route): ComponentChildren {
   const d = pathOf(points)
   const isUndirected = link.type === 'mount' || link.type === 'wait'

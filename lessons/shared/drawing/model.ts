@@ -4,6 +4,8 @@
  *
  * A shape means one thing. A card is a record in the API server, a rounded box is something that runs, a beige area is a node, and a
  * circle is an actor. A hexagon is a Service's address, and a cylinder is a disk. Colour shows the owner or the version.
+ *
+ * An actor is someone who does something in the cluster, such as a controller, the scheduler or a kubelet.
  */
 
 /**
@@ -84,7 +86,7 @@ export interface ActorLook {
   readonly icon: string
   /** Its `status` is what it does now, what it did last, what it waits for, what its job is, or that it does not run. */
   readonly state: 'acting' | 'acted' | 'waiting' | 'idle' | 'stopped'
-  /** The number of its act, counted from the reader's last input. */
+  /** The number of the step that its message tells of (`acts/steps.ts`), counted from the reader's last input. */
   readonly number?: number | undefined
   /** The share of its wait that is left, between 0 and 1. */
   readonly timeLeft?: number | undefined

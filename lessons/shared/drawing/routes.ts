@@ -56,6 +56,7 @@ export interface Route extends Way {
 }
 
 const CURVE_STEPS = 16
+/** How far a link without a target reaches below its band. */
 const OPEN_END = 22
 const ARCH_HEIGHT = 26
 
@@ -198,7 +199,7 @@ function wayDownInArea(placement: Placement, from: Place, end: Point): readonly 
   return [...departure, ...curve(corner, end)]
 }
 
-/** It starts at the actor's circle, which is at the top left of its place. */
+/** From an actor, such as a kubelet, to what it acts on. The path starts at the actor's circle, which is at the top left of its place. */
 function wayFromActor(placement: Placement, actor: Place, to: Place): Way {
   const x = actor.x + CIRCLE / 2
   const top = { x, y: actor.y }
@@ -222,7 +223,7 @@ function wayFromActor(placement: Placement, actor: Place, to: Place): Way {
   return { points: [{ x, y: actor.y + CIRCLE }, ...curve(corner, below, level)], middle: below }
 }
 
-/** Without `to`, the way ends in the open. */
+/** The path from one place to another. Without `to`, it ends in the free space below the band. */
 export function wayBetween(placement: Placement, from: Place, to: Place | undefined): Way {
   if (!to) {
     const points = exitFromBand(placement, from, 'bottom')

@@ -18,9 +18,9 @@ const LINE = 16
 const CONTAINER = 42
 const AREA_NAME = 32
 const DISK_LID = 12
-/** The diameter of an actor's circle. */
+/** The diameter of the circle that stands for an actor, such as a controller or a kubelet. */
 export const CIRCLE = 34
-/** Above a node's kubelet, for its arrows. */
+/** The room above an area's resident, which is the kubelet inside a node, for its arrows to the Pods. */
 export const RESIDENT_TOP = 22
 /** With a kubelet, the name of a node needs less room around it. */
 const RESIDENT_OVERLAP = 4
@@ -74,7 +74,7 @@ const heightOfLines = ({ lines = [] }: Item, width: number): number =>
 /** A narrow actor has its message below its circle, and not beside it. */
 export const isNarrowActor = (width: number): boolean => width < ACTOR_WIDTHS.least - 2 * GAP
 
-/** It has room for any message, so that nothing moves when it speaks. */
+/** The height of an actor at this width. It has room for the longest message, so that nothing moves when the message changes. */
 export function actorHeight(width: number): number {
   const room = width - MESSAGE_PADDING - (isNarrowActor(width) ? 0 : CIRCLE + GAP)
   const heading = isNarrowActor(width) ? CIRCLE : LINE

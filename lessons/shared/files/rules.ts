@@ -43,6 +43,9 @@ const CHART_ARCHIVE = /\.tgz$/
 /** What kubectl, Helm, Docker and the shell read. These get their share of the limit first. */
 const DEPLOYMENT_NAME = /\.(ya?ml|tpl|sh|env|conf|properties|tgz)$|(^|\/)(\.[^/]*|[^/]*(docker|container)file[^/]*)$/i
 
+/**
+ * The order in which files get their share of the size limit: links and the files of a deployment, then other files, and then binary ones.
+ */
 const rankOf = ({ path, isLink }: SourceFile): number =>
   isLink || DEPLOYMENT_NAME.test(path) ? 0 : BINARY_NAME.test(path) ? 2 : 1
 
@@ -52,7 +55,10 @@ function segmentsOf(path: string): readonly string[] | undefined {
   return /^(\/|[a-z]:\/)/i.test(path) || segments.includes('..') ? undefined : segments
 }
 
-/** A `..` after a name is refused, because that name may itself be a link. */
+/**
+ * Whether the target of a symbolic link lies inside the imported folder. It may begin with as many `..` as the link has folders above it. A
+ * `..` after a name is refused, because that name may itself be a link.
+ */
 function staysInside(linkPath: string, target: string): boolean {
   const [, parents = '', rest = ''] = /^((?:\.\.?(?:\/+|$))*)(.*)$/s.exec(target)!
   const levelsUp = parents.split('/').filter((segment) => segment === '..').length
@@ -69,6 +75,7 @@ interface Contents {
 function contentsOf(path: string, bytes: Uint8Array): Contents {
   const exact = textOfUtf8(bytes)
   const decoded = BINARY_NAME.test(path) ? undefined : decodeText(bytes)
+  // `textOfUtf8` keeps an invalid byte as a character from U+DC80 on, so these are the byte order marks FF FE and FE FF.
   const isUtf16 = exact.includes('\0') || /^(\udcff\udcfe|\udcfe\udcff)/.test(exact)
   // Some binary formats begin like UTF-16, but text has no other control characters than white space.
   if (decoded === undefined || (isUtf16 && /[^\P{Cc}\t\n\r]/u.test(decoded)))
@@ -88,7 +95,7 @@ interface Budget {
   characters: number
 }
 
-/** False if the text does not fit. */
+/** Subtracts the text's length in JSON from the budget. Returns false, and subtracts nothing, if it does not fit. */
 function spendOn(text: string, budget: Budget): boolean {
   const { length } = JSON.stringify(text)
   if (length > budget.characters) return false
@@ -123,7 +130,7 @@ function importFile(source: SourceFile, budget: Budget): Outcome {
   return [{ path, text, ...(isExecutable && { isExecutable: true }) }, isConverted ? 'converted' : undefined]
 }
 
-/** Line breaks and quotes take two characters in JSON. */
+/** How much longer a text is expected to be in JSON, where line breaks and quotes take two characters. */
 const JSON_GROWTH = 1.25
 
 /** The folder that holds all the paths, if there is one. */
@@ -135,8 +142,8 @@ export function commonFolder(paths: readonly string[]): string | undefined {
 const MAX_SUFFIX_LENGTH = `-${IMPORT_LIMITS.count}`.length
 
 /**
- * macOS writes `é` as a letter and an accent, while a keyboard and a kustomization have one character, so paths are composed. A file
- * whose path is taken, by another file or by a folder, gets a number before its extension.
+ * Gives each file a path of its own. One whose path is taken, by another file or by a folder, gets a number, as in `web-2.yaml`. Paths are
+ * first normalized to NFC, because macOS writes `é` as a letter and an accent, while a keyboard and a kustomization have one character.
  */
 function withDistinctPaths(sources: readonly SourceFile[]): readonly SourceFile[] {
   const paths = sources.map(({ path }) => path.normalize())
@@ -156,7 +163,10 @@ function withDistinctPaths(sources: readonly SourceFile[]): readonly SourceFile[
   })
 }
 
-/** It stops listing at the limit of the count, and reads only the files that fit the limits of size. */
+/**
+ * Returns the files to import, with remarks on those that were changed or left out, or else the reason why nothing is imported. It stops
+ * listing at the limit of the count, and reads only the files that fit the limits of size.
+ */
 export function importFiles(sources: Iterable<SourceFile>): FileImport | Refusal {
   const remarks = new Map<Remark, Set<string>>()
   const remark = (kind: Remark, path: string): void =>

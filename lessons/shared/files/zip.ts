@@ -82,6 +82,7 @@ function unicodeNameOf(archive: Archive, entry: number): string | undefined {
   const { bytes, u16, u32 } = archive
   const name = nameBytesOf(archive, entry)
   const field = extraFieldOf(archive, entry, UNICODE_PATH_FIELD)
+  // The checksum is at offset 5 of the field, after its ID, its length and a version, and the name begins at offset 9.
   const isCurrent = field !== undefined && u16(field + 2) > 5 && u32(field + 5) === crc32(name)
   return decodeAs('utf-8', isCurrent ? bytes.subarray(field + 9, field + 4 + u16(field + 2)) : name)
 }
@@ -104,6 +105,8 @@ function namesOf(archive: Archive, entries: readonly number[]): readonly Pick<So
 function centralDirectoryOf({ bytes, u32 }: Archive): number {
   let end = bytes.length - END_LENGTH
   while (u32(end) !== END) if (--end < bytes.length - END_LENGTH - MAX_COMMENT) throw new Error('not a zip archive')
+  // The end record has the directory's offset at 16. In Zip64, a locator of 20 bytes precedes it, and points at 8 to a larger end record,
+  // which has that offset at 48.
   const locator = end - 20
   const start = locator >= 0 && u32(locator) === ZIP64_LOCATOR ? u32(u32(locator + 8) + 48) : u32(end + 16)
   if (start !== end && u32(start) !== ENTRY) throw new Error('no central directory')

@@ -1,9 +1,10 @@
 /**
- * Notes about commands that fail as on a real system, but for a reason that the author of a tutorial did not have. They
- * are guesses from the command line and its output, so each states a fact about kubefold that is true in any case.
+ * Writes notes about commands that work in a tutorial and fail here. A note is a line that `kubefold shell` and the playground print after
+ * a command, to say that its result comes from a gap in kubefold.
  *
- * A note is a line that `kubefold shell` and the playground print after a command, to say that its result comes from a
- * gap in kubefold.
+ * For example, `curl example.com` in a Pod cannot resolve the name, and the note says that kubefold does not model the internet. Each
+ * `NoteSource` looks for one such case. It can only guess from the command line and its output, so each note states a fact about kubefold
+ * that is true in any case.
  */
 
 import { isPublicHost } from '#engine/cluster/internet.ts'
@@ -92,6 +93,7 @@ function namesLocalLoadBalancer(text: string, world: World): boolean {
   )
 }
 
+/** Explains a failed connection from the workstation to a tutorial's node, to a Pod IP or a cluster IP, or to a port of localhost. */
 const workstationNetworkNote: NoteSource = (command, world) => {
   const [node] = sortedValues(world.machines)
   if (isRemote(command) || !node) return undefined
@@ -154,6 +156,7 @@ const NODE_PROGRAMS: readonly string[] = ['kubeadm', 'etcdctl', 'etcdutl']
 /** Names that tutorials choose in order to show a failure. */
 const MEANT_TO_BE_MISSING = /(?:no[nt]|doesnt)[-_]?exist|no[-_]?such/i
 
+/** Explains a missing file that a real image, node or computer may have. A file that the learner should have provided gets no note. */
 const missingFileNote: NoteSource = (command, world) => {
   // The paths of a build are in its context or its image.
   if (command.output.includes('Error: building at STEP')) return undefined
@@ -231,7 +234,7 @@ const COMPONENT =
 /** A command line that lists the Pods of kube-system, such as `kubectl get pods -A`. */
 const SYSTEM_PODS = /^(?=.* get .*\b(?:po|pods?|ds|daemonsets?|all)\b).*(?:kube-system| -A\b|--all-namespaces)/
 
-/** A filter that has found its Pods was not looking for those of the control plane. */
+/** Whether the command filters the list of Pods, and has found some. It was then not looking for those of the control plane. */
 const hasFoundPods = ({ line, output }: EnteredCommand): boolean =>
   /\| *e?grep (?!-\w*v)| -l| --selector/.test(line) && output !== '' && !output.includes('No resources found')
 

@@ -43,7 +43,7 @@ export type CommandReader = (terminal: Terminal, now: Millis) => readonly Entere
 
 type CommandSoFar = { -readonly [Key in keyof EnteredCommand]: EnteredCommand[Key] }
 
-/** What `initial` has printed already is not read. */
+/** Creates the reader for one terminal. It skips what `initial` has printed already. */
 export function commandReader(initial: Terminal | undefined): CommandReader {
   let lastRead = (initial && lastKey(initial.printed)) ?? 0
   let isAtNestedPrompt = initial !== undefined && foregroundPrompt(initial) !== undefined
@@ -57,7 +57,10 @@ export function commandReader(initial: Terminal | undefined): CommandReader {
     if (notices) running.hasNotice = true
   }
 
-  /** Input that neither starts nor continues a command is data, such as the body of a here-document, or is echoed again when it runs. */
+  /**
+   * Starts a command, or continues one that ended with a backslash. Other input is ignored: it is data, such as the body of a
+   * here-document, or is echoed again when it runs.
+   */
   function readInput({ text }: PrintedText): void {
     const typed = text.slice(0, MAX_SEARCHED).trimEnd()
     const running = commands.at(-1)

@@ -56,12 +56,13 @@ const PARTIAL_MODELS: Readonly<Record<string, Bilingual>> = {
   ),
 }
 
-/** An image's `otherwise` is the program that runs for any command that the image does not know. */
+/** Whether a generic program runs in place of the image's own. `otherwise` is the program for any command that the image does not know. */
 const isStandIn = ({ executables, otherwise }: RegistryImage): boolean =>
   executables
     ? executables.some(({ path, program }) => path === '/stand-in' || isPlaceholderProgram(program))
     : otherwise !== undefined
 
+/** Explains a failed pull in a preset that runs stand-ins: the learner has built only other tags, or the name looks like a mistake. */
 function absentImageNote(image: string, { mirror }: Machine): Bilingual {
   const reference = parseImage(image)
   const hasOtherTags =
@@ -163,7 +164,7 @@ function logTail(machine: Machine, pod: Pod, { name }: ContainerStatus): { text:
 /** A stand-in announces itself with a banner in the container's log. */
 const isBanner = ({ kind }: Notice): boolean => kind === 'stand-in'
 
-/** In a modelled image, a stand-in takes the place of code that kubefold cannot run. */
+/** Whether the log shows that a stand-in runs. That happens in a modelled image too, in place of code that kubefold cannot run. */
 const hasStandInBanner = (machine: Machine, pod: Pod, status: ContainerStatus): boolean =>
   logTail(machine, pod, status).notices.some(isBanner)
 
@@ -236,6 +237,10 @@ function partialModelNote({ repository }: RegistryImage, pod: Pod, status: Conta
   )
 }
 
+/**
+ * The notes on a container whose image was pulled: that a stand-in runs in its place, or else what its model lacks. `runsPlausibleImages`
+ * holds where every image that may exist runs, as in the preset `laptop`.
+ */
 function containerNotes(
   world: World,
   machine: Machine,

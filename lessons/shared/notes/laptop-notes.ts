@@ -119,7 +119,10 @@ const controllerNamespaceNote: NoteSource = ({ line }) =>
       )
     : undefined
 
-/** The notes of a failed command are repeated, and these are meant to appear once. */
+/**
+ * Notes on commands of minikube and microk8s. A command that has failed gets none, because its notes would be repeated each time, and these
+ * are meant to appear once.
+ */
 const clusterToolNote: NoteSource = ({ line, hasFailed, isNested }) => {
   const tool = /(?:^|[(`;|&] *|sudo )(minikube|microk8s)[ .]/.exec(line)?.[1]
   if (!tool || hasFailed || isNested) return undefined
@@ -155,7 +158,10 @@ const SOURCES: readonly NoteSource[] = [
 export const laptopCommandNotes = (command: EnteredCommand, world: World): readonly Bilingual[] =>
   world.isLaptop ? SOURCES.flatMap((source) => source(command, world) ?? []) : []
 
-/** `text` is the line and the errors of a command on the workstation that has failed to connect. */
+/**
+ * Explains a failed connection to the host of an Ingress, which no DNS server knows, or to a port of localhost that nothing publishes.
+ * @param text The line and the errors of the command on the workstation that has failed to connect.
+ */
 export function laptopConnectionNote(text: string, world: World): Bilingual | undefined {
   const host = (listObjects(storeOf(world), INGRESSES) as readonly Ingress[])
     .flatMap(({ spec }) => spec.rules ?? [])

@@ -28,6 +28,7 @@ const distinct = (notes: readonly Bilingual[]): readonly Bilingual[] => distinct
 
 const LABEL = bilingual('Note: ', '说明：')
 
+/** Creates the reader for one session. The notes that apply to the `initial` world already count as shown. */
 export function noteReader(initial: World, language: keyof Bilingual = 'en'): NoteReader {
   const shown = new Map(clusterNotes(initial).map((note) => [note.en, note]))
   const isNew = (note: Bilingual): boolean => !shown.has(note.en)

@@ -8,6 +8,9 @@
  *
  * Several frames can have the same simulated time, and each still needs a position. So the axis works with instants. The instant of a
  * frame is its time, plus a microsecond for each earlier frame with that time.
+ *
+ * A frame is a recorded state of the cluster. A moment is one of the few frames that tell the story of the run, and the violation is the
+ * frame at which an expectation broke.
  */
 import type { Marker, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import type { Millis } from '#engine/std/time.ts'
@@ -156,7 +159,7 @@ export function ticksOf({ knots, positionOf }: Axis, run: RecordedRun, gap: numb
 const SHORTENED = 2
 const LEAST_SHORTENED_TIME: Millis = 10_000
 
-/** The middles of the stretches between two ticks in which the axis skips much time. */
+/** The positions of the signs that say that the axis skips time. Each is in the middle between two ticks. */
 export function breaksOf({ positionOf }: Axis, ticks: readonly Millis[]): readonly number[] {
   const sorted = ticks.toSorted((one, other) => one - other)
   const stretches = sorted.slice(1).map((end, index) => {

@@ -1,4 +1,7 @@
-/** The frame of a player: a title with its verdict, one sentence, a picture, a chart, and a row of controls. More puts the panes in place of the picture. */
+/**
+ * Lays out a player as a card: a title with its verdict, one sentence, a picture, a chart, and a row of controls. The button "More"
+ * replaces the picture with tabs, which are called panes, such as the details of the run or a terminal.
+ */
 import { type ComponentChildren, h, type VNode } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import type { PropertyState } from '#engine/check/model/runs/recorded-run.ts'
@@ -7,7 +10,7 @@ import { el, prose } from '../markup.ts'
 import { withoutBackticks } from './parts.ts'
 import { PLAYER_STRINGS } from './strings.ts'
 
-/** A tool behind More, such as a terminal. */
+/** A tab that the button "More" shows. */
 export interface Pane {
   readonly id: string
   readonly title: string
@@ -31,13 +34,14 @@ export interface CardProps {
   readonly panes?: readonly Pane[] | undefined
   /** The id of the pane that More opens. By default, it is the first. */
   readonly initialPane?: string | undefined
-  /** The frame that the panes show. */
+  /** The index of the recorded state of the cluster that the panes show. */
   readonly frame?: number | undefined
   /** Further buttons behind More. */
   readonly tools?: ComponentChildren
   readonly onKeyDown?: (event: KeyboardEvent) => void
 }
 
+/** What "More" opens: the tabs and the further buttons, above the pane that is open. */
 function sheet({ panes = [], tools, frame = 0 }: CardProps, open: Pane, choose: (id: string) => void): VNode {
   const tabs = panes.map(({ id, title }) =>
     h('button', { type: 'button', 'aria-pressed': id === open.id, onClick: () => choose(id) }, title),

@@ -1,4 +1,7 @@
-/** What the card leaves out: the whole cause, the cure, and every property with its values at the cursor. */
+/**
+ * The tab "Details" behind the player's button "More". It has the whole cause of the failure, the change that cures it, and each
+ * expectation with its values at the time that the reader has selected.
+ */
 import { type ComponentChildren, h } from 'preact'
 import type { Cure, MeasuredValue, PropertyTrack, RecordedRun } from '#engine/check/model/runs/recorded-run.ts'
 import { el, prose } from '../markup.ts'
@@ -15,7 +18,10 @@ interface DetailsProps {
   readonly strings: PlayerStrings
 }
 
-/** Of the two lines that name a file, one is enough, and a hunk's numbers say nothing here. */
+/**
+ * Draws one line of a unified diff. Of the two lines that name a file, only the second is shown. The line with a hunk's numbers becomes `⋯`
+ * between two hunks, and is dropped before the first.
+ */
 function diffLine(line: string, index: number, lines: readonly string[]): ComponentChildren {
   if (line.startsWith('--- ') && lines[index + 1]?.startsWith('+++ ')) return undefined
   if (line.startsWith('+++ ')) return el('b', line.replace(/^\+\+\+ (b\/)?/, ''))
@@ -58,7 +64,9 @@ function propertyBlock({ frame, strings }: DetailsProps, property: PropertyTrack
   )
 }
 
-/** A comparison shows the change that was made, and the cause of the run before it unless the new run has one too. */
+/**
+ * If the run is compared with the one `before` a change, it shows that change, and the earlier run's cause unless the new run has one too.
+ */
 export function details(props: DetailsProps): ComponentChildren {
   const { run, before, summary, strings } = props
   const caused = run.cause ? run : before

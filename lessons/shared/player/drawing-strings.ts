@@ -1,4 +1,4 @@
-/** The words on the Pods, nodes and faults in the drawing of a run. Other parts bring their own. */
+/** The words on the Pods, nodes and faults in the drawing of a run. The texts of other boxes, such as a Service, are in the recording. */
 import type { FaultKind } from '#engine/search/faults/catalogue.ts'
 import { counted } from '#engine/std/plural.ts'
 
@@ -7,7 +7,7 @@ type FaultWords = Readonly<Partial<Record<FaultKind, string>>>
 type Version = 'old' | 'new'
 
 const EN = {
-  /** For the outline of a Pod that no longer exists. The words for the states of a Pod are in `pod-states.ts`. */
+  /** For a Pod that no longer exists, whose outline stays for a while. The words for the states of a Pod are in `pod-states.ts`. */
   endings: { deleted: 'Deleted', evicted: 'Evicted', preempted: 'Preempted' },
   /** What the word for a Pod's state does not tell. */
   remarks: {

@@ -60,7 +60,10 @@ function nodesToDraw(run: RecordedRun, nodes: readonly NodeInRun[]): readonly No
   return [...byZone.values()].flat()
 }
 
-/** A deleted Pod leaves an outline. If it was lost to a fault or an eviction, the outline stays until the violation, which it may explain. */
+/**
+ * Whether a deleted Pod is still drawn as an outline, which it is for 15 seconds. If it was lost to a fault or an eviction, the outline
+ * stays until the frame at which an expectation breaks, which it may explain.
+ */
 function hasOutline(at: DrawnFrame, { pod, node, until }: PodOnNode): boolean {
   if (node === UNSCHEDULED) return false
   const { times, violationFrame = -1 } = at.run.frames

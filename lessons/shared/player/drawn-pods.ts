@@ -17,7 +17,10 @@ const hasNotes = memoize(({ pods }: RunFrames): boolean =>
   pods.some(({ changes }) => changes.some(({ state }) => state?.note)),
 )
 
-/** The replica of a StatefulSet may be back on another node while its outline is still on the old one. The two boxes need different IDs. */
+/**
+ * The ID of a Pod's box, which is usually its name. The replica of a StatefulSet may be back on another node while the outline of the
+ * deleted Pod is still on the old one, and that outline then gets another ID.
+ */
 function boxIdOf({ frame }: DrawnFrame, { pod, until }: PodOnNode): string {
   const isBackElsewhere = pod.changes.some((change) => change.state && until <= change.frame && change.frame <= frame)
   return isBackElsewhere ? `${pod.label} until ${until}` : pod.label

@@ -1,6 +1,9 @@
 /**
- * The player of a recorded run, for the course and the HTML reports. It needs no engine, and it renders on a server too. The page supplies
- * `palette.css` and `player.css`.
+ * The player of a recorded run, for the course and the HTML reports. It shows the verdict, a drawing of the cluster, and a chart of the
+ * expectation that broke. Its buttons step through the moments, which are the few points of the run that tell its story, such as "node-1
+ * loses power".
+ *
+ * It needs no engine, and it renders on a server too. The page supplies `palette.css` and `player.css`.
  */
 import { type ComponentChildren, h } from 'preact'
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
@@ -21,6 +24,7 @@ import { type Cursor, type CursorProps, useCursor } from './use-cursor.ts'
 export interface PlayerProps
   extends CursorProps,
     Pick<CardProps, 'language' | 'actions' | 'panes' | 'initialPane' | 'tools'> {
+  /** How the search found this run. */
   readonly origin?: RunOrigin | undefined
   /** The run is out of date, and a new one is on its way. */
   readonly isJudging?: boolean | undefined
@@ -28,7 +32,7 @@ export interface PlayerProps
   readonly preface?: string | undefined
   /** Follows the sentence under the title. */
   readonly note?: string | undefined
-  /** Replaces the heading that the properties give. */
+  /** Replaces the title, the verdict and the summary, which otherwise come from the run's expectations. */
   readonly headline?: Headline
   /** Replaces the words for the states of a property. */
   readonly stateNames?: PlayerStrings['states']
@@ -84,7 +88,7 @@ export function Player(props: PlayerProps): ComponentChildren {
   const { frame, instant, now } = cursor
   const axis = useMemo(() => axisOf(before ? [run, before] : [run]), [run, before])
   const strings = { ...PLAYER_STRINGS[language], ...(props.stateNames && { states: props.stateNames }) }
-  // Until a script has run, nothing may claim to be a control.
+  // Without a script, buttons would do nothing. So until one has run, there are none, and the story and the details are plain text.
   const [isStatic, setStatic] = useState(true)
   useLayoutEffect(() => setStatic(false), [])
   const { title, verdict, verdictText, summary } = props.headline ?? headlineOf(run, before, origin, strings)

@@ -133,6 +133,7 @@ const isFirstLivenessProbe = (reason: WaitReason): boolean =>
 
 const NO_ACTIVITY: RunActivity = { acts: [], waits: [], omitted: 0 }
 
+/** Chooses the actors that fit into `room`, and returns them with what they do and what they wait for during the whole run. */
 export function castOf(run: RecordedRun, room: Room): RunCast {
   const { activity = NO_ACTIVITY } = run
   const appearances = appearancesIn(activity)

@@ -73,7 +73,10 @@ function line(
   return h('svg', stretched, h('path', { class: className, d: steps.join('') }))
 }
 
-/** A wait that is shorter than its deadline says so, because its band ends early. `length` is how much of the period is drawn. */
+/**
+ * The label of a band, such as "broken for 200ms" or "30s allowed". A wait that is shorter than its deadline says "12s of 30s allowed",
+ * because its band ends early. `length` is how much of the period is drawn.
+ */
 function periodText({ property, strings }: Plot, type: Period['type'], length: Millis, isOver: boolean): string {
   const { deadline } = property
   const textOf = (time: Millis): string => timeText(time, strings.language)

@@ -9,7 +9,10 @@ import { shortPodName } from '../drawing/short-pod-name.ts'
 
 const withoutNamespace = (label: string): string => label.replace(/^[\w-]+\//, '')
 
-/** The letters follow the order of creation, so a later fault changes none. The first Pods are in the order of their nodes. */
+/**
+ * Maps each generated name to its short one. The letters follow the order of creation, so a fault later in the run changes no earlier name.
+ * Pods that appear in the same frame are in the order of their nodes.
+ */
 const shortNamesOf = memoize(({ pods }: RunFrames): ReadonlyMap<string, string> => {
   const generated = pods
     .flatMap(({ label, changes: [first] }) =>
@@ -33,11 +36,11 @@ export const podNameOf = (label: string, run: RecordedRun): string =>
 
 const CODE = /`([^`]+)`/g
 
-/** A sentence as plain text. A command keeps the whole name of a Pod. */
+/** Removes the backticks from a sentence, and shortens the name of a Pod that stands alone in them. A command keeps the whole name. */
 export const withShortNames = (text: string, run: RecordedRun): string =>
   text.replace(CODE, (_all, code: string) => shortNameOf(code, run) ?? code)
 
-/** A sentence with its code. The real name of a Pod is the title of its short one. */
+/** Renders a sentence with its backticks as code. A Pod gets its short name, with the real one as a tooltip. */
 export const proseWithPods = (text: string, run: RecordedRun): ComponentChildren =>
   text.split(CODE).map((part, index) => {
     if (index % 2 === 0) return part

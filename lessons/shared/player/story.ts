@@ -11,7 +11,7 @@ import { timeText } from './parts.ts'
 import { brokenPropertyOf, expectationsOf, periodsOf, violationPeriodOf } from './run.ts'
 import type { PlayerStrings } from './strings.ts'
 
-/** From the worst to the best. */
+/** The state in whose style each verdict is shown. The order matters: it goes from the worst verdict to the best. */
 export const VERDICT_LOOKS = { broken: 'broken', undecided: 'waiting', 'not reached': 'idle', held: 'holds' } as const
 
 export interface Headline {
@@ -21,6 +21,7 @@ export interface Headline {
   readonly summary: string
 }
 
+/** When the expectation broke and for how long, such as "At 5m, for 200ms". Undefined if it never did. */
 function violationText(run: RecordedRun, property: PropertyTrack, strings: PlayerStrings): string | undefined {
   const period = violationPeriodOf(run, property)
   if (!period) return undefined

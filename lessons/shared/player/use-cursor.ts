@@ -91,6 +91,7 @@ export function useCursor({ run, before, frame: controlledFrame, onFrame, playsA
     if (clamped(wanted) !== frame) onFrame?.(clamped(wanted))
   }
 
+  /** While the run plays: moves on by so many frames that the next moment is at most eight moves away, and stops at the opening frame. */
   function advance(): void {
     const target = run.moments[moment + 1]?.frame ?? last
     const stride = Math.ceil((target - (run.moments[moment]?.frame ?? 0)) / MAX_FRAMES_BETWEEN_MOMENTS)

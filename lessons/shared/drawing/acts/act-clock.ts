@@ -1,4 +1,7 @@
-/** The clock above a drawing, with the buttons that step through its acts. */
+/**
+ * The clock above a drawing, as in `0:05 after “Delete a Pod”`, with two buttons that go to the previous and the next act. An act is one
+ * thing that a part of Kubernetes has done, such as the scheduler binding a Pod.
+ */
 import { type ComponentChildren, h } from 'preact'
 import type { Millis } from '#engine/std/time.ts'
 import { el } from '../../markup.ts'
@@ -16,7 +19,7 @@ export interface ActClockProps {
   readonly input: string | undefined
   /** The input is a setting with which a new cluster has started, and not a change to the one that ran before. */
   readonly isNewRun?: boolean | undefined
-  /** Undefined if there is no such act. */
+  /** Each is undefined if there is no act in its direction. */
   readonly onPrevious: (() => void) | undefined
   readonly onNext: (() => void) | undefined
 }
@@ -41,7 +44,8 @@ export function ActClock(props: ActClockProps): ComponentChildren {
       icon(name),
     )
   const elapsed = Math.max(0, activity.now - origin)
-  // The acts of a chain are milliseconds apart, so the clock shows the exact time of each, or it would seem to stand still.
+  // Acts that cause each other are milliseconds apart, and the clock would seem to stand still. So during the first second, it shows the
+  // exact time of each.
   const actAt = activity.isActing ? activity.steps.at(-1)?.acts[0]?.at : undefined
   const isPrecise = actAt !== undefined && elapsed < 1000
   return el(

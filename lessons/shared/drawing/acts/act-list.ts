@@ -1,4 +1,7 @@
-/** The acts as a numbered list. It replaces their animation for a reader who prefers less motion, and serves screen readers. */
+/**
+ * Lists what the parts of Kubernetes have done, with one numbered line for each step, such as "Scheduler: chooses node-1 for web D". The
+ * list replaces the animation for a reader who prefers less motion, and serves screen readers.
+ */
 import { type ComponentChildren, h } from 'preact'
 import { type ActorContext, actorName, plays, type ShownActor } from './drawn-actors.ts'
 import type { ActStep } from './steps.ts'

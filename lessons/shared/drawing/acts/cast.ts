@@ -1,4 +1,9 @@
-/** The actors that a drawing can show, each with its name, its icon and its job. One of them may stand for several programs. */
+/**
+ * Lists the actors that a drawing can show, which together are its cast. An actor is someone who does something in a cluster, such as the
+ * scheduler or the reader's own command. Each has a name, an icon, and a few words about its job, which it shows while it is idle.
+ *
+ * One drawn actor may stand for several programs of the engine, as the node controller does.
+ */
 import type { Actor } from '#engine/cluster/acts/act.ts'
 import type { DrawingLanguage } from '../descriptions.ts'
 import type { ActivityType } from './strings.ts'
@@ -16,7 +21,7 @@ interface CastMember {
   readonly icon: string
   /** The names that the engine gives to its programs. A kubelet has the name of its node instead. */
   readonly programs: readonly string[]
-  /** The records that it looks after. It stands beside their cards. */
+  /** The resources that it looks after. In a drawing, it stands beside the cards of those objects. */
   readonly resources?: readonly string[]
   /** Its name, and what it does all day. */
   readonly texts: Readonly<Record<DrawingLanguage, readonly [name: string, job: string]>>
@@ -186,6 +191,6 @@ export function castNameOf({ role, name }: Actor): CastName | undefined {
   return role === 'client' ? undefined : CAST_NAMES.find((member) => CAST[member].programs.includes(name))
 }
 
-/** A kubelet reports each change to the API server. A drawing leaves that out, unless it is about those reports. */
+/** Whether an act or a wait is only a kubelet's report to the API server. A drawing leaves those out, unless it is about them. */
 export const isRoutine = ({ role }: Actor, type: ActivityType): boolean =>
   role === 'kubelet' && ['mark-ready', 'mark-not-ready', 'remove', 'next-heartbeat'].includes(type)

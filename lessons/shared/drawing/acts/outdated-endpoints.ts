@@ -5,6 +5,9 @@
 import type { Key } from '#engine/api/object.ts'
 import type { Act } from '#engine/cluster/acts/act.ts'
 
-/** `upcoming` are the acts that follow the drawn moment at once. An act has a `service` if it changes that Service's endpoints. */
+/**
+ * Whether the endpoints of a Service are about to change. `upcoming` are the acts that follow the drawn moment at once, and an act has a
+ * `service` if it changes that Service's endpoints.
+ */
 export const hasOutdatedEndpoints = (service: Key, upcoming: readonly Act[] = []): boolean =>
   upcoming.some((act) => act.service === service)

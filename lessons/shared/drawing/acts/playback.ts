@@ -9,7 +9,7 @@ import type { Millis } from '#engine/std/time.ts'
 
 export interface Cue<Scene> {
   readonly scene: Scene
-  /** It shows an act, or the reader's input that sets off a chain. Other cues only show that time has passed. */
+  /** It shows an act, or the reader's input that sets off the acts. Other cues only show that time has passed. */
   readonly isAct: boolean
 }
 
@@ -29,6 +29,7 @@ const MAX_PAST_ACTS = 40
 
 export const NO_PLAYBACK: Playback<never> = { cues: [], position: -1, actShownAt: -Infinity }
 
+/** Whether some cues have not been shown yet. */
 export const isBehind = ({ cues, position }: Playback<unknown>): boolean => position < cues.length - 1
 
 /** How long the next cue has to wait. */

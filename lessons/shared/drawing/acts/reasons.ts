@@ -1,16 +1,22 @@
-/** The reasons that actors give for their acts, in English and Chinese. A message starts with its reason, as in "had 3, wants 4: creates web D". */
+/**
+ * The reasons that controllers, the scheduler and kubelets give in a drawing for what they do, in English and Chinese. A message starts
+ * with its reason, as in "had 3, wants 4: creates web D".
+ */
 import type { AdmissionCheck } from '#engine/apiserver/admission/refusal-phrases.ts'
 import type { Duty, EndpointCause, EvictionCause, Obstacle, PodCount, ScaleCause } from '#engine/cluster/acts/act.ts'
 
 interface Reasons {
   readonly count: (count: PodCount) => string
+  /** Why a controller creates or deletes an object, if the reason is not a count of Pods. */
   readonly duties: Readonly<Record<Duty, string>>
   readonly refusals: Readonly<Record<AdmissionCheck, string>>
   readonly scale: (cause: ScaleCause) => string
+  /** Why no node fits a Pod. */
   readonly obstacles: Readonly<Record<Obstacle, string>>
   readonly evictions: Readonly<Record<EvictionCause, string>>
+  /** Why a Pod is removed from the endpoints of a Service. */
   readonly unlistings: Readonly<Record<Exclude<EndpointCause, 'readiness'>, string>>
-  /** By the probe that has failed, the reason of an exit, `image` or `deletion`. */
+  /** Why a kubelet stops or restarts a container. The key is the probe that has failed, the reason of an exit, `image` or `deletion`. */
   readonly stops: Readonly<Record<string, string>>
 }
 

@@ -1,6 +1,7 @@
 /**
- * Divides the acts of a run into the numbered steps in which a drawing plays them. Acts of one type that one kind of actor performs in
- * quick succession are one step, such as "creates web B and web C".
+ * Divides the acts of a run into the numbered steps in which a drawing plays them. An act is one thing that a part of Kubernetes does to
+ * one object, such as "the ReplicaSet controller creates web B". Acts of one type that one kind of actor performs in quick succession are
+ * one step, such as "creates web B and web C".
  */
 
 import type { Act } from '#engine/cluster/acts/act.ts'

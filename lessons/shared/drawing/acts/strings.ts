@@ -1,6 +1,7 @@
 /**
- * The messages of actors, in English and Chinese. Each continues the actor's name, as in "Scheduler chooses node-1 for web D". `what`
- * names the objects of the act. `sizes.ts` has room for about 50 letters.
+ * The messages of actors, which are the controllers and other components in a drawing, in English and Chinese. Each continues the actor's
+ * name, as in "Scheduler chooses node-1 for web D". `what` names the objects of the act, and `left` is the time until a wait ends.
+ * `sizes.ts` has room for about 50 letters.
  */
 
 import { pluralOfKind } from '#engine/api/plural-of-kind.ts'
@@ -9,6 +10,7 @@ import type { DrawingLanguage } from '../descriptions.ts'
 import { editText } from './edit-texts.ts'
 import { REASONS } from './reasons.ts'
 
+/** The members of `Union` whose `type` can be `Type`. */
 type Narrowed<Union, Type> = Union extends { readonly type: infer Own } ? (Type extends Own ? Union : never) : never
 
 type ActTexts = {

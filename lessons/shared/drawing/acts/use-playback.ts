@@ -1,4 +1,7 @@
-/** Plays the cues of a run in real time, and lets the reader step through its acts. */
+/**
+ * Adds the timer to `playback.ts`. It shows the queued scenes of a run one after the other, slowly enough to read what each controller
+ * does, and lets the reader step back and forth. A cue is one scene in that queue.
+ */
 import { useEffect, useState } from 'preact/hooks'
 import { prefersReducedMotion } from '../../reduced-motion.ts'
 import {

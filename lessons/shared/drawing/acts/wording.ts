@@ -29,7 +29,10 @@ function subjectsText({ language, nameOf }: Wording, subjects: readonly Subject[
 /** A ReplicaSet names each of its Pods after itself. */
 const GENERATED_SUFFIX = /-\w+$/
 
-/** The first action stands for all, except that a count is true of only one owner. */
+/**
+ * The action by which several acts are worded, which is that of the first. Its count, as in "had 3, wants 4", is dropped if the Pods have
+ * different owners, because it is true of only one.
+ */
 function commonAction(acts: readonly Act[]): Action {
   const { action } = acts[0]!
   const owners = unique(acts.map(({ subject }) => subject.key.replace(GENERATED_SUFFIX, '')))
@@ -40,7 +43,7 @@ function commonAction(acts: readonly Act[]): Action {
 /** A Chinese message sets a name apart with spaces, which is wrong if the name itself begins in Chinese. */
 const SPACE_BETWEEN_HAN = /(?<=\p{Script=Han}) (?=\p{Script=Han})/gu
 
-/** The acts are those of one actor in one step. */
+/** The message for the acts of one actor in one step. */
 export function actText(wording: Wording, acts: readonly Act[]): string {
   const strings = ACT_STRINGS[wording.language]
   const subjects = acts.map(({ subject }) => subject)
@@ -53,7 +56,7 @@ export function actText(wording: Wording, acts: readonly Act[]): string {
   return text(what, action, isPlural).replace(SPACE_BETWEEN_HAN, '')
 }
 
-/** The difference that an actor sees just before these acts. */
+/** What an actor says just before these acts. It is the difference that makes it act, such as "counts 1 Pod, but wants 2". */
 export function noticeText(wording: Wording, acts: readonly Act[]): string {
   const { notices } = ACT_STRINGS[wording.language]
   const action = commonAction(acts)
@@ -93,7 +96,7 @@ function timeLeftText(language: DrawingLanguage, millis: Millis): string {
   return stopwatchText(seconds * 1000) + (language === 'zh-cn' ? ' ' : '')
 }
 
-/** The waits are those of one actor, have one reason, and end together. */
+/** The message for some waits of one actor, which have one reason and end together. */
 export function waitText(wording: Wording, waits: readonly Wait[], now: Millis): string {
   const { reason, until } = waits[0]!
   const text = ACT_STRINGS[wording.language].waits[reason.type] as (
