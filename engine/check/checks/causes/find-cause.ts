@@ -1,7 +1,13 @@
 /**
- * Why did this run break? `watch.ts` records the run, `breaches/` says what is wrong in its violating state, and `detectors/` finds the
- * cause, asking the diagnosis wherever that knows it. A detector returns only data, and `words/run-cause.ts` then takes the words
- * from the catalogue in `engine/diagnosis/causes/`. The caller masks the secrets in the answer.
+ * Finds out why a run has broken an expectation. Suppose that a Check expects two ready Pods of `web`, and that a drain breaks it.
+ *
+ * 1. `watch.ts` has recorded the steps, the faults and the writes of the run. The part that concerns `web` is called its `Past`.
+ * 2. `breaches/` says what is wrong at the moment of the violation, which is called the `Breach`: only one Pod is ready.
+ * 3. `detectors/` finds the cause: `web` has two replicas, and so none to spare. A detector asks `engine/diagnosis/` wherever that knows
+ *    the answer, and returns only data.
+ * 4. `words/run-cause.ts` takes the sentences for that data from the catalogue in `engine/diagnosis/causes/`.
+ *
+ * The caller masks the secrets in the answer.
  */
 
 import { controllerOf, type KubeObject } from '../../../api/object.ts'
@@ -38,9 +44,11 @@ export interface RunFailure {
         readonly needed?: number | undefined
       }
     | undefined
+  /** For a run with traffic, how the failure spread. Each of its stages is one event, such as requests that fail for one reason. */
   readonly spread?: Spread | undefined
 }
 
+/** Returns the objects that the conditions of the expectations speak of, both at the start of the run and in `world`. */
 export const involvedIn = (
   expectations: readonly Expectation[],
   initial: Snapshot,
@@ -50,13 +58,17 @@ export const involvedIn = (
     .flatMap(conditionsOf)
     .flatMap(({ involvedObjects }) => [...involvedObjects(initial), ...involvedObjects({ ...initial, world })])
 
+/**
+ * Returns the objects whose history should be examined: those of the breach, and those at which requests have failed. If there are none,
+ * the caller takes all objects that the expectation speaks of.
+ */
 function concernedObjects(
   breach: Breach,
   world: World,
   stage: RequestStage | undefined,
   spread: Spread | undefined,
 ): readonly KubeObject[] {
-  // A Pod without an owner does not lead to the others that are gone by now.
+  // The lost Pods are usually found through the owner of those that are left. A Pod without an owner does not lead to them.
   if (breach.type === 'shortage' && breach.objects.some((one) => one.kind === 'Pod' && !controllerOf(one))) return []
   const titles = stage
     ? [stage.cause.subject, ...(stage.cause.via ?? []), ...spread!.causes.map(({ subject }) => subject)]
@@ -64,7 +76,11 @@ function concernedObjects(
   return [...breach.objects, ...objectsTitled(world, titles)]
 }
 
-/** A measurement of traffic names no object, whereas a single request names its Service. A headless one is for the Pods' peers. */
+/**
+ * Gives a breach about traffic the Services that lead to the failing workload. A failed single request names its Service already, but a
+ * measurement such as `errorRate` names no object. A headless Service counts only if it is what fails, because it usually serves the Pods
+ * to find each other.
+ */
 function withServices(breach: Breach, world: World, stage: RequestStage | undefined): Breach {
   if (!stage || breach.objects.length > 0) return breach
   const failing = objectsTitled(world, [stage.cause.subject])
@@ -81,12 +97,12 @@ function breachOfFailure({ world, sentence, objects, needed = 1 }: NonNullable<R
 }
 
 export interface ExplainedRun extends BrokenRun {
-  /** The worst stage of the requests, if the violation is about them. */
+  /** If the violation is about requests, the period in which most of them failed for one reason, or else were slowest. */
   readonly stage: RequestStage | undefined
   readonly cause: RunCause
 }
 
-/** The cause, with the evidence from which the player chooses its moments. */
+/** Returns the cause of a broken run, together with the breach and the history, from which the player chooses the moments to show. */
 export function explainRun(watch: PastWatch, { violation, failure, spread }: RunFailure): ExplainedRun {
   const { initial } = watch
   const { world } = violation?.snapshot ?? failure!

@@ -1,4 +1,10 @@
-/** Tells of a permission that is granted or missing, and of a request that the API server should have refused. */
+/**
+ * Describes a violation that is about access, and finds its cause. There are two kinds.
+ *
+ * `accessBreach` is for a permission. For example, the ServiceAccount `ci` may read Secrets and should not, and the cause is the rule of
+ * the Role that grants that. `refusalBreach` is for a step with `refused` whose request was not refused as expected. For example, a
+ * privileged Pod is admitted, and the cause is that its namespace only warns about such Pods.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
@@ -20,13 +26,17 @@ import type { Breach } from '../words/model.ts'
 import { say, settingText, subjectAt, zh } from '../words/sentences.ts'
 import { grantCause, withUnnamedRule } from './grants.ts'
 
-/** @param allowedNames The objects on which an allow list permits this request. */
+/**
+ * Describes a permission that is granted and should not be (`isGranted`), or one that is needed and missing.
+ * @param allowedNames The names of the objects on which an allow list permits this request.
+ */
 export function accessBreach(
   world: World,
   query: AccessQuery,
   isGranted: boolean,
   allowedNames: readonly string[] = [],
 ): Breach {
+  // A ban is also broken by a narrower permission, such as one for a single name. That request is then the one to describe.
   const [variant] = isGranted && !isAuthorized(world, query) ? grantedVariantsOf(world, query) : []
   const attributes = attributesOf(policyOf(world), variant?.access ?? query)
   const { user, verb, group, subresource, namespace, name, path } = attributes
@@ -67,6 +77,7 @@ export function accessBreach(
   }
 }
 
+/** For a request that was made as another user, as with `kubectl --as`, blames the RBAC rule that allows it for that user. */
 function impersonationCause(
   world: World,
   { impersonated, verb, group, resource: full, namespace, name }: UnrefusedRequest,
@@ -80,13 +91,19 @@ function impersonationCause(
 
 const POLICY_BINDINGS = 'validatingadmissionpolicybindings.admissionregistration.k8s.io'
 
+/** An object that can make the API server refuse a request, such as a ResourceQuota, with the field that decides. */
 interface Guard extends ObjectField {
   readonly setting: string | undefined
-  /** Enforces a guard that only warns. */
+  /** The edit that makes a guard refuse requests if it only warns about them. */
   readonly edit?: Edit | undefined
 }
 
+/**
+ * Returns the Pod Security labels of a namespace as one guard. Its edit enforces the level of the `warn` or `audit` label, or else
+ * `restricted`.
+ */
 function podSecurityGuards(namespace: KubeObject | undefined): readonly Guard[] {
+  // The pattern matches the labels that end in `/enforce`, `/warn` and `/audit`, and not those that end in `-version`.
   const levels = Object.entries(namespace?.metadata.labels ?? {}).filter(([key]) => /^pod-security\..*\/\w+$/.test(key))
   if (!namespace || levels.length === 0) return []
   const blamed = fieldOf(namespace, 'metadata', 'labels', POD_SECURITY_ENFORCE_LABEL)
@@ -94,7 +111,10 @@ function podSecurityGuards(namespace: KubeObject | undefined): readonly Guard[] 
   return [{ ...blamed, setting: levels.map((label) => label.join(': ')).join(', '), edit: setTo(blamed, warned) }]
 }
 
-/** The objects that could have refused the request, each with the field that decides. */
+/**
+ * Returns at most three objects that could have refused the request. For an eviction or a request about a node, as in a drain, those are
+ * the PodDisruptionBudgets.
+ */
 function guardsOf(world: World, { resource, namespace }: UnrefusedRequest): readonly Guard[] {
   const store = storeOf(world)
   const withField = (objects: readonly KubeObject[], ...field: FieldPath): readonly Guard[] =>
@@ -126,6 +146,10 @@ function admissionCause(world: World, request: UnrefusedRequest): DetectedCause 
   }
 }
 
+/**
+ * Describes a step that should have been refused with the text `expected`. If its request is not known, there is no cause. Otherwise the
+ * API server has refused the request for another reason, or has accepted it.
+ */
 export function refusalBreach(world: World, expected: string, request: UnrefusedRequest | undefined): Breach {
   const about = { type: 'rule', objects: [], subjects: [] } as const
   if (!request)

@@ -1,4 +1,8 @@
-/** Tells of a permission or a connection by which the cluster differs from the list of `exactly` or `atMost`. */
+/**
+ * Describes a violation of `exactly` or `atMost`, which compare the permissions or the connections in the cluster with a list. For
+ * example, if the list allows only `web` to connect to `db`, and `worker` can connect too, the breach names that connection, and its
+ * cause is the rule of the NetworkPolicy that allows it.
+ */
 
 import {
   type AllowList,
@@ -30,6 +34,15 @@ function endWords(snapshot: Snapshot, end: End): Sentence {
   return client ? clientWords(client) : say(`the outside address ${code(end.address)}`, `外部地址${code(end.address)}`)
 }
 
+/**
+ * Finds why a connection differs from the list. If it should be open, a NetworkPolicy denies it. If it should be blocked, there are four
+ * possibilities:
+ *
+ * - A Pod uses the network of its node, so NetworkPolicies do not apply to it.
+ * - No policy selects the Pod that the list is about.
+ * - A rule admits a peer that is not in the list.
+ * - A rule admits a peer that is in the list, but on another port.
+ */
 function connectionCause(
   { world }: Snapshot,
   { entries }: ConnectionList,
@@ -73,6 +86,7 @@ function listedNamesFor({ entries }: PermissionList, { verb, resource, subresour
     .flatMap(({ names = [] }) => names)
 }
 
+/** Describes the first difference from the list. Undefined if there is none, or if the comparison was too complex to be made. */
 export function allowListBreach(snapshot: Snapshot, list: AllowList): Breach | undefined {
   if ('subject' in list) {
     const [wrong] = [wrongPermissionsOf(snapshot.world, list)].flat()

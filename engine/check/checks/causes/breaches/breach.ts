@@ -1,4 +1,12 @@
-/** Says what is wrong in the state that violates an expectation, from the parts of its condition that decide the value. */
+/**
+ * Says what is wrong at the moment when an expectation is violated. The result is called a breach (`../words/model.ts`).
+ *
+ * It goes down the syntax tree of the condition to the part that gives it the wrong value. Take
+ * `deployments.all(d, has(d.spec.replicas) && d.spec.replicas >= 2)`. It finds the Deployment for which the body is false, then the
+ * operand of `&&` that is false, and says that this Deployment has `replicas: 1`.
+ *
+ * In the syntax tree of CEL, a macro such as `all` has the kind `walk`, and an operator is a call with a name such as `_&&_`.
+ */
 
 import type { CelCondition } from '../../../../conditions/expression.ts'
 import { isMissingKeyError } from '../../../../conditions/functions/cel-errors.ts'
@@ -38,15 +46,20 @@ const hasWrongValue = ({ node, scope, actual }: DecidingPart): boolean => evalua
 
 const isUnevaluable = ({ node, scope }: DecidingPart): boolean => typeof evaluate(node, scope) !== 'boolean'
 
+/**
+ * Describes an `&&` or an `||`. In a true `a && b` or a false `a || b`, the operands are wrong only together, so they are joined.
+ * Otherwise each wrong operand is enough, and the one that explains most is chosen.
+ */
 function operatorBreach(part: DecidingPart, operator: string): Breach {
   const operands = operandsOf(part.node, operator).map((node) => ({ ...part, node }))
   const wrong = operands.filter(hasWrongValue).map(partBreach)
   const withErrors = (): readonly Breach[] => [...wrong, ...operands.filter(isUnevaluable).map(partBreach)]
   if (operator === (part.actual ? '_&&_' : '_||_')) return jointBreach(withErrors(), part.items.length > 0)
-  // In `has(x) && x > 1`, the part that cannot be evaluated says what is wanted.
+  // If `x` is missing in `has(x) && x > 1`, only `x > 1` says what is wanted, although it cannot be evaluated. So it is included.
   return worstBreach(wrong.every(({ isGuard, isOmission }) => isGuard || isOmission) ? withErrors() : wrong)
 }
 
+/** The tests of a search, applied to one item of its list. */
 const partForItem = (
   { scope, items }: DecidingPart,
   search: ItemSearch,
@@ -59,7 +72,7 @@ const partForItem = (
   items: kubeObjectOf(item) ? [...items, item] : items,
 })
 
-/** Some item passes the tests, and none may. */
+/** Describes a search that must find no item and has found some, as in a false `all` or a true `exists`. */
 function foundItemBreach(part: DecidingPart, search: ItemSearch): Breach | undefined {
   const { node, scope } = part
   const list = evaluate(search.list, scope)
@@ -70,13 +83,20 @@ function foundItemBreach(part: DecidingPart, search: ItemSearch): Breach | undef
   const found = parts.some(hasWrongValue) ? parts.filter(hasWrongValue) : parts.filter(isUnevaluable)
   if (found.length === 0) return undefined
   const breach = breachOfItems(found, partBreach)
-  // A text in a list of an object, such as a capability, does not lead back to its field.
+  // If the item is only a string in a list of an object, such as a capability, its breach names no field. Undefined lets the caller
+  // describe the list as a field of that object instead.
   return breach.isGuard && !breach.cause && part.items.length === found[0]!.items.length && part.items.length > 0
     ? undefined
     : breach
 }
 
-/** No item passes the tests, and one must. */
+/**
+ * Describes a search that must find an item and has found none, as in a false `exists`.
+ *
+ * If an item has the right name and fails another test, it is a near miss, and what is wrong with it may be the best description.
+ * Otherwise an object is lacking. If the search is inside another macro, it is lacking for the item of that macro (`outer`), as a
+ * PodDisruptionBudget is for a Deployment.
+ */
 function missingItemBreach(part: DecidingPart, search: ItemSearch): Breach | undefined {
   const { scope, items } = part
   const candidates = candidatesOf(search, scope)
@@ -105,6 +125,7 @@ function missingItemBreach(part: DecidingPart, search: ItemSearch): Breach | und
   }
 }
 
+/** Describes an `exists`, an `all` or a comparison of a list's size. Undefined for any other part. */
 function listBreach(part: DecidingPart): Breach | undefined {
   const { node, scope, actual } = part
   if (node.kind === 'walk' && node.names.length === 1 && ['exists', 'all'].includes(node.name))
@@ -112,13 +133,14 @@ function listBreach(part: DecidingPart): Breach | undefined {
   const count = countIn(part)
   if (!count) return undefined
   const counting = withItem(part, countBreach(count, scope))
-  // A comparison with 0 asks whether an item exists.
+  // If no item is allowed, or if one is required and none is found, the count only asks whether an item exists. It is then examined like
+  // `exists`, below. Any other count is described by its numbers.
   if (count.allowed > 1 || (count.allowed === 1 && count.found > 0)) return counting
   const breach = (count.allowed === 0 ? foundItemBreach : missingItemBreach)(part, searchOf(count.list))
   return breach && counting ? { ...breach, sentence: counting.sentence } : breach
 }
 
-/** `!a`, `a == false` and `test ? a : b` only pass on the values of other parts. */
+/** Rewrites `!a`, `a == false` or `test ? a : b` as the parts whose values it passes on. Undefined for anything else. */
 function innerPart(part: DecidingPart): DecidingPart | undefined {
   const { node, scope, actual } = part
   if (node.kind !== 'call') return undefined
@@ -144,18 +166,24 @@ function partBreach(part: DecidingPart): Breach {
 
 const OMITTED_FIELD: DetectedCause = detected({ type: 'unevaluable-condition' })
 
+/**
+ * Describes a condition that does not have the value `expected`. A condition on connections can be evaluated in a narrow and in a wide
+ * way (`scopesOf`), and the first that gives the wrong value is used.
+ */
 function conditionBreach(
   { source, text }: CelCondition,
   { snapshot, monitor, explanation }: Violation,
   expected: boolean,
 ): Breach {
+  // A condition without a syntax tree is written as a partial object, and not in CEL.
   if (!('root' in source)) return partialObjectBreach(source, text, snapshot)
   for (const scope of scopesOf(source, snapshot, explanation.lateItems)) {
     const value = evaluate(source.root, scope)
     if (value === expected) continue
     const breach = partBreach({ node: source.root, scope, actual: !expected, items: [] })
     const lacksField = isErrorValue(value) && isMissingKeyError(value.errorMessage)
-    // Before a deadline, a field that is still missing only means "not yet".
+    // If the condition reads a field that does not exist, advice about that is added. An expectation with a deadline gets none, because
+    // there a missing field only means "not yet".
     if (!lacksField || breach.type !== 'state' || 'within' in monitor.expectation) return breach
     const { cause = OMITTED_FIELD } = breach
     return { ...breach, cause: { ...cause, suggested: [...cause.suggested, ...OMITTED_FIELD.suggested] } }
@@ -163,6 +191,10 @@ function conditionBreach(
   return breachAbout('state', [], say('The condition was not met in time.', '条件没有及时得到满足。'))
 }
 
+/**
+ * Describes a violation. `refused`, `converges` and `steady` have their own descriptions, and all others are described by their
+ * condition.
+ */
 export function breachOf(violation: Violation): Breach {
   const { monitor, snapshot, explanation } = violation
   const { expectation, lastChangedObject, extremes } = monitor
@@ -177,6 +209,7 @@ export function breachOf(violation: Violation): Breach {
   }
   if (expectation.is === 'steady') {
     const [longest = []] = [...(extremes?.values() ?? [])].sort((one, other) => other.length - one.length)
+    // The list has the first value, each value at which the number turned, and the latest. It is cut to one reversal more than is allowed.
     const values = longest.slice(0, expectation.maxReversals + 3).join(' → ')
     return breachAbout(
       'unrest',

@@ -1,4 +1,8 @@
-/** Chooses among the parts of a condition that decide its value, by what they are about and not by their order. */
+/**
+ * Makes one breach out of those of several parts of a condition. It chooses by what the parts are about, so the result does not depend on
+ * the order in which they are written. For example, if `d.metadata.name != 'web' || d.spec.replicas >= 2` is false, the breach is about
+ * the replicas, because the name only picks the Deployment.
+ */
 
 import { shortTitle } from '../../../../conditions/functions/objects.ts'
 import { distinctBy, unique } from '../../../../std/lists.ts'
@@ -8,6 +12,7 @@ import { likely } from '../words/detected-cause.ts'
 import type { Breach } from '../words/model.ts'
 import { paragraph, say } from '../words/sentences.ts'
 
+/** What a breach can be about. The later a topic is in this list, the better it explains a violation. */
 const TOPICS = [
   'guard',
   'setting',
@@ -21,7 +26,12 @@ const TOPICS = [
   'job',
 ] as const
 
-/** Beside an omission or a status, a setting only selects the objects that matter. A Job is what the other parts have to wait for. */
+/**
+ * Classifies a breach. A `setting` is a wrong field that a manifest can change, and a `status` is one without such a cause.
+ *
+ * A setting ranks below an omission or a status, because beside those it usually only picks the objects that matter. A Job ranks highest,
+ * because it is what the other parts have to wait for.
+ */
 function topicOf({ type, isGuard, isOmission, cause, objects }: Breach): (typeof TOPICS)[number] {
   if (isGuard) return 'guard'
   if (objects[0]?.kind === 'Job' && !cause && type !== 'surplus') return 'job'
@@ -32,6 +42,10 @@ function topicOf({ type, isGuard, isOmission, cause, objects }: Breach): (typeof
 
 const depthOf = ({ fields }: Breach): number => fields?.[0]?.field.length ?? 0
 
+/**
+ * Chooses the breach with the highest topic. Ties go to the one that needs more objects, then to the more deeply nested field, then to
+ * the one with more fixes, and at last to the sentence that sorts first.
+ */
 const mainOf = (breaches: readonly Breach[]): Breach =>
   breaches
     .toSorted(
@@ -44,19 +58,22 @@ const mainOf = (breaches: readonly Breach[]): Breach =>
     )
     .at(-1)!
 
-/** A run passes only once every wrong field is corrected. */
+/** Joins the first fix of every breach into one fix of the main breach, because a run passes only once every wrong field is corrected. */
 function withAllEdits(main: Breach, all: readonly Breach[]): Breach {
   if (main.cause?.type !== 'wrong-field' || !main.cause.edits?.length) return main
   const edits = all.flatMap(({ cause }) => cause?.edits?.[0] ?? [])
   return { ...main, cause: { ...main.cause, edits: [distinctEdits(edits)] } }
 }
 
-/** Each of these parts breaks the condition by itself, as in a false `a && b`. */
+/** Returns the main breach of parts that each break the condition by themselves, as in a false `a && b`. */
 export const worstBreach = (breaches: readonly Breach[]): Breach => withAllEdits(mainOf(breaches), breaches)
 
 const MAX_CORRECTED_ITEMS = 50
 
-/** Each of these items breaks the condition by itself. The first stands for all. */
+/**
+ * Returns the breach of the first of these items, each of which breaks the condition. If it has a wrong field, its fix also corrects the
+ * other items, up to `MAX_CORRECTED_ITEMS`.
+ */
 export function breachOfItems<Item>(items: readonly Item[], breachOfItem: (item: Item) => Breach): Breach {
   const first = breachOfItem(items[0]!)
   if (first.cause?.type !== 'wrong-field') return first
@@ -65,7 +82,11 @@ export function breachOfItems<Item>(items: readonly Item[], breachOfItem: (item:
 
 const COMBINATION: Sentence = say('Together, that breaks the condition.', '这些情况同时出现，就违反了条件。')
 
-/** These parts break the condition only together, as in a false `a || b`. */
+/**
+ * Joins the breaches of parts that break the condition only together, as in a false `a || b`. The main breach gives the cause. That cause
+ * is only likely if another part on the same topic has one too, or if the parts are about the states of different objects.
+ * @param isOfOneItem The parts test the same item of a list, so the sentence of the main one is enough.
+ */
 export function jointBreach(breaches: readonly Breach[], isOfOneItem: boolean): Breach {
   const main = mainOf(breaches)
   const all = unique([main, ...breaches])
@@ -87,7 +108,7 @@ export function jointBreach(breaches: readonly Breach[], isOfOneItem: boolean): 
     isAboutReadiness: all.some((one) => one.isAboutReadiness),
   }
   if (objects.length < 2 || all.some(({ type }) => type !== 'state')) return joint
-  // Pods that may each run alone have no wrong field.
+  // If several Pods break the condition only together, such as two on one node, there are too many, and none has a wrong field.
   return objects.every(({ kind }) => kind === 'Pod')
     ? { ...joint, type: 'surplus', cause: undefined }
     : { ...joint, cause: likely(main.cause) }

@@ -1,4 +1,8 @@
-/** Tells of a connection that should fail and succeeds, or the reverse. */
+/**
+ * Describes a violation of `answers` or `reaches`: a connection fails and should succeed, or the reverse. For example, it says "A request
+ * to `http://web` is sent to `web-1`, and fails", and asks the diagnosis why. For a connection that should be blocked,
+ * `open-connections.ts` finds the cause.
+ */
 
 import type { Pod, Service } from '../../../../api/types.generated.ts'
 import type { World } from '../../../../cluster/world.ts'
@@ -32,6 +36,7 @@ import { kindAndName, NO_WORDS, paragraph, say, subjectFor, zh } from '../words/
 import { blockedProxyCause } from './blocked-proxy.ts'
 import { openPathCause, peersOutside } from './open-connections.ts'
 
+/** Names a client, which is an existing Pod, a Pod of a workload, or a Pod that somebody could create. */
 export function clientWords({ pod, object, newNamespaceLabels }: PossibleClient): Sentence {
   if (object === pod) return say(kindAndName(pod), kindAndName(pod))
   if (object) return say(`a Pod of ${kindAndName(object)}`, `${kindAndName(object)}的Pod`)
@@ -46,6 +51,7 @@ export function clientWords({ pod, object, newNamespaceLabels }: PossibleClient)
   return say(`any new Pod ${which.en} in ${where.en}`, `${zh(where)}中任何${zh(which)}新Pod`)
 }
 
+/** The client, the server and the connection of the first attempt that succeeded. Undefined if no Pod made such an attempt. */
 function takenPath(world: World, destination: string, { firstSuccess }: ConnectionResults): OpenPath | undefined {
   if (!firstSuccess?.pod) return undefined
   const { pod, packet } = firstSuccess
@@ -54,6 +60,10 @@ function takenPath(world: World, destination: string, { firstSuccess }: Connecti
   return { client: { pod, object: pod }, server, connection }
 }
 
+/**
+ * Asks the diagnosis why the request fails. The client is a Pod, or else a node. For a request from a node to a Service, only a plain
+ * connection is diagnosed, and only causes in the Service count.
+ */
 function requestChains(
   world: World,
   destination: string,
@@ -73,7 +83,10 @@ function requestChains(
   return lastingChains(world, { type: 'request', url, ...(client && { from: referenceTo('pods', client) }) })
 }
 
-/** Undefined unless NetworkPolicies deny the connection. It needs a change at each end that does. */
+/**
+ * Returns the cause if NetworkPolicies deny the connection, and otherwise undefined. If both the client's egress and the server's ingress
+ * are denied, the fix changes both. There is no fix if the policies that it would add affect other connections too.
+ */
 export function denialCause(world: World, chains: readonly Chain[]): DetectedCause | undefined {
   const denials = chains.filter((chain) => chain.some(({ cause }) => cause.type === 'policy-blocks-connection'))
   const [first, second] = denials.map((chain) => causeOfChain(world, chain))
@@ -103,6 +116,11 @@ function failureSentence(
   )
 }
 
+/**
+ * Describes a connection that should succeed. The breach is a `shortage` if no client Pod is running. It is a `rule` if the configuration
+ * alone is to blame, as with a NetworkPolicy or a wrong port. Otherwise it has the type `requests`, and the detectors look for a better
+ * cause in the history of the run.
+ */
 function failureBreach(world: World, destination: string, results: ConnectionResults): Breach {
   const [failure] = results.failures
   const target = fullCode(destination)
@@ -136,13 +154,18 @@ function failureBreach(world: World, destination: string, results: ConnectionRes
   const denial = ofProxy ?? denialCause(world, chains)
   if (denial) return { ...about, type: 'rule', cause: denial }
   const cause = (service && diagnosedCause(world, [service])) ?? (chains[0] && causeOfChain(world, chains[0]))
-  // No fault makes a name or a port wrong, but one may have stopped a Pod, or deleted those of a selector.
+  // Whether the mistake is certainly in the configuration. No fault makes a host name or a port wrong. But a fault may have stopped a Pod,
+  // or deleted all that a selector matches.
   const isWritten = cause?.object
     ? cause.object.kind === 'Service' && cause.field?.includes('ports')
     : cause && !service && !failure.cause && runCauseOf(cause).cure
   return { ...about, type: isWritten ? 'rule' : 'requests', cause, localPolicy: failure.cause?.localPolicy }
 }
 
+/**
+ * Describes a connection with the wrong result.
+ * @param succeeds What it does, and should not do.
+ */
 export function connectionBreach(
   { snapshot, celEnvironment }: ExplanationScope,
   succeeds: boolean,

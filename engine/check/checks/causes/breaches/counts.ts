@@ -1,4 +1,7 @@
-/** Tells of a comparison that counts objects, such as `pods.labelled('app=web').ready().size() >= 2`. */
+/**
+ * Describes a violated comparison that counts objects, such as `pods.labelled('app=web').ready().size() >= 2`. With one such Pod, the
+ * breach is a `shortage`: "Only 1 Pod with `app=web` is ready, but 2 must be." With too many, it is a `surplus`.
+ */
 
 import { allServed } from '../../../../api/schema-table.ts'
 import { kubeObjectsIn } from '../../../../conditions/functions/library.ts'
@@ -15,13 +18,16 @@ import { callOf, candidatesOf, type DecidingPart, satisfyingValue, searchOf } fr
 
 const isSizeCall = (node: Node): node is Call => node.kind === 'call' && node.name === 'size'
 
-/** The calls and filters through which a list is derived, and last the list from which it starts. */
+/**
+ * Returns the steps by which a list is derived, the last one first. For `pods.labelled('app=web').ready()`, those are the call of
+ * `ready`, the call of `labelled`, and `pods`.
+ */
 export function derivationOf(node: Node): readonly Node[] {
   const inner = node.kind === 'walk' ? node.range : node.kind === 'call' && node.target
   return inner ? [node, ...derivationOf(inner)] : [node]
 }
 
-/** What the counted objects have in common. It follows "is" or "are". */
+/** Says what the counted objects have in common, such as "ready". In a sentence, it follows "is" or "are". */
 function countedState(list: Node): Sentence {
   const names = allNodes(list).flatMap((node) => ('name' in node ? node.name : []))
   const calls = derivationOf(list).flatMap((node) => (node.kind === 'call' || node.kind === 'walk' ? node.name : []))
@@ -41,7 +47,10 @@ export interface Count {
   readonly allowed: number
 }
 
-/** The plainest list of the same size. `map` and `sortBy` keep the number of items, and so does a filter that is always true. */
+/**
+ * Strips the steps that do not change the size of a list: `map`, `sortBy`, and a filter that is always true. A `map` with a test becomes
+ * a filter.
+ */
 function countedList(node: Node): Node {
   if (node.kind !== 'walk' || !['filter', 'map', 'sortBy'].includes(node.name)) return node
   const test = node.name === 'filter' || node.steps.length > 1 ? node.steps[0] : undefined
@@ -55,11 +64,12 @@ const asComparison = (node: Node): Node =>
     ? callOf('_==_', callOf('size', { ...node, name: 'filter' }), { kind: 'literal', value: 1n, at: 0 })
     : node
 
+/** Reads a part that compares the size of a list with a number. Undefined for any other part. */
 export function countIn(part: DecidingPart): Count | undefined {
   const { scope } = part
   const node = asComparison(part.node)
   const sides = node.kind === 'call' && COMPARISONS.includes(node.name) ? node.args : []
-  // If two lists are compared, the filtered one is what varies.
+  // If two sizes are compared, the longer expression is taken for the count, because a filtered list is what varies.
   const [size] = sides.filter(isSizeCall).sort((one, other) => allNodes(other).length - allNodes(one).length)
   if (!size) return undefined
   const list = size.target ?? size.args[0]!
@@ -77,6 +87,7 @@ export function listedKind(list: Node): string | undefined {
   return allServed().find((served) => served.plural === plural)?.kind
 }
 
+/** Describes a wrong count. Undefined unless the counted items are API objects of a known kind. */
 export function countBreach(count: Count, scope: ExplanationScope): Breach | undefined {
   const objects = kubeObjectsIn(evaluate(count.list, scope))
   const kind = objects[0]?.kind ?? listedKind(count.list)

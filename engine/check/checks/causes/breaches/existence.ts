@@ -1,4 +1,7 @@
-/** Tells of an object that exists and should not, or the reverse. CEL and partial objects both end here. */
+/**
+ * Describes an object that exists and should not, or the reverse. It serves both forms of a condition: CEL, as in
+ * `configmaps.exists(c, c.metadata.name == 'sale')`, and a partial object.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { World } from '../../../../cluster/world.ts'
@@ -19,8 +22,9 @@ export const presenceBreach = (object: KubeObject): Breach => ({
 })
 
 /**
- * No object passes a test.
- * @param candidates Those that have the name and the labels which it asks for.
+ * Describes a test that no object passes. If the candidates all belong to one workload, or are a single object, it usually returns what
+ * is wrong with the first of them. Otherwise it returns a shortage.
+ * @param candidates The objects that have the name and the labels which the test asks for.
  * @param nearMiss What is wrong with the first of them.
  */
 export function absenceBreach(
@@ -31,7 +35,7 @@ export function absenceBreach(
   kind?: string,
 ): Breach {
   const isOfOneOwner = unique(candidates.map((one) => shortTitle(topWorkloadOf(world, one)))).length === 1
-  // If only its status is wrong, any other Pod could have taken its place.
+  // A Pod that only has the wrong status counts as a shortage, because any other Pod could have taken its place.
   if (nearMiss && isOfOneOwner && (nearMiss.cause || candidates[0]!.kind !== 'Pod')) return nearMiss
   return {
     type: 'shortage',
@@ -43,7 +47,10 @@ export function absenceBreach(
   }
 }
 
-/** For a condition such as "every Deployment has a PodDisruptionBudget". */
+/**
+ * The cause for an object that lacks another of this kind, in a condition such as "every Deployment has a PodDisruptionBudget". A missing
+ * budget also gets an `outage`, which selects the remedy that adds one.
+ */
 export function counterpartCause(item: KubeObject, kind: string): DetectedCause {
   const cause = detected({ type: 'missing-counterpart', object: nameOf(item), kind }, fieldOf(item))
   if (kind !== 'PodDisruptionBudget') return cause

@@ -1,4 +1,8 @@
-/** Tells of an object whose field has another value than a condition requires. */
+/**
+ * Describes an object whose field has another value than a condition requires. For `d.spec.strategy.type == 'RollingUpdate'`, for
+ * example, `wrongFieldIn` finds the path of the field and the value that would satisfy the test. `fieldBreach` then says what the field
+ * has instead, and proposes that value as the fix.
+ */
 
 import { controllerOf, type KubeObject, keyFor } from '../../../../api/object.ts'
 import { type FieldPath, podTemplatePathOf } from '../../../../api/pod-template.ts'
@@ -53,7 +57,10 @@ export interface WrongField {
 /** The API server adds these to the Pod template of a Job. */
 const GENERATED_JOB_LABEL = /(?:^|\/)(?:controller-uid|job-name)$/
 
-/** A Pod with only the labels and annotations of its template. Its controller adds others, such as `pod-template-hash`. */
+/**
+ * Returns a Pod with only the labels and annotations of its template, without those that its controller adds, such as
+ * `pod-template-hash`. Any other object is returned as it is.
+ */
 function asConfigured(world: World, object: KubeObject): KubeObject {
   const workload = object.kind === 'Pod' ? topWorkloadOf(world, object) : object
   if (workload === object) return object
@@ -68,6 +75,7 @@ function asConfigured(world: World, object: KubeObject): KubeObject {
   return { ...object, metadata } as KubeObject
 }
 
+/** Blames the field, which for a Pod is the one in the template of its workload. No value is proposed for a credential. */
 function wrongFieldCause(world: World, { object, path, requirement, values }: WrongField): DetectedCause {
   const blamed = object.kind === 'Pod' ? fieldInWorkload(world, object as Pod, path) : fieldOf(object, ...path)
   const field = shortFieldText(path)
@@ -76,7 +84,7 @@ function wrongFieldCause(world: World, { object, path, requirement, values }: Wr
   const isCredential =
     (object.kind === 'Secret' && path[0] === 'data') ||
     [present].flat().some((one) => typeof one === 'string' && credentialMask(storeOf(world))(one) !== one)
-  // The template lacks a container or a volume that admission has added.
+  // The path is cut short if it leads into a container or a volume that admission has added, and that the template therefore lacks.
   const isInManifest = blamed.field.at(-1) === path.at(-1)
   const cause = detected(
     {
@@ -89,19 +97,26 @@ function wrongFieldCause(world: World, { object, path, requirement, values }: Wr
     },
     blamed,
   )
+  // More replicas are left to the catalogue of remedies, which knows whether the workload may have them.
   const addsReplicas = path.join('.') === 'spec.replicas' && Number(values[0]) > Number(present)
   return addsReplicas ? { ...cause, edits: [], enoughReplicas: Number(values[0]) } : cause
 }
 
-/** No manifest is to blame for the value of such a field. */
+/** Whether the cluster sets this field, as it does a status or the node of a Pod. No manifest is then to blame for its value. */
 const isWrittenByCluster = (world: World, { object, path }: WrongField): boolean =>
   object.kind === 'Event' ||
   (object.kind === 'Node' && path[0] === 'spec') ||
+  // A label or an annotation, as in `metadata.labels.KEY`, that a controller has added to a Pod.
   (path.length === 3 && jsonAtPath(object, ...path) !== jsonAtPath(asConfigured(world, object), ...path)) ||
   path[0] === 'status' ||
   path.includes('nodeName') ||
   (path[0] === 'metadata' && /Timestamp$|^(generation|resourceVersion|uid)$/.test(String(path[1])))
 
+/**
+ * Describes a wrong field. Some fields really say that too few Pods are ready, and give a `shortage`: a count such as `readyReplicas`
+ * that is too low, the conditions of a Pod or a Deployment that is not ready, and anything in the endpoints of a Service. Any other field
+ * gives a `state`, which has a cause only if a manifest can set that field.
+ */
 export function fieldBreach(world: World, wrong: WrongField): Breach {
   const {
     object,
@@ -146,18 +161,33 @@ export function fieldBreach(world: World, wrong: WrongField): Breach {
 export const requirementWords = (requirement: Requirement): Sentence =>
   say(requirementText(requirement, 'en'), requirementText(requirement, 'zh-cn'))
 
-/** With any other function, such as `startsWith`, a constant is no whole value of the field. */
+/**
+ * The functions that compare the whole value of a field with a constant, so that the constant can become its new value. That is not true
+ * of others, such as `startsWith`.
+ */
 const WHOLE_VALUE_CALLS = [...COMPARISONS, '@in', 'quantity', 'compareTo', 'isGreaterThan', 'isLessThan']
 
-/** Removing a banned value leaves the default, which an image does not have. */
+/**
+ * Returns `[undefined]`, which proposes to remove the field, so that a banned value gives way to the default. It proposes nothing for a
+ * list, a map or a missing field, nor for an image, which has no default.
+ */
 export const removalOf = (object: KubeObject, path: FieldPath): readonly undefined[] =>
   ['string', 'number', 'boolean'].includes(typeof jsonAtPath(object, ...path)) && path.at(-1) !== 'image'
     ? [undefined]
     : []
 
+/**
+ * Finds the field of `item` that a single test reads, and the value that would satisfy the test, if it can be derived.
+ *
+ * - For `has(x)`, the field is removed.
+ * - For a boolean field that is the whole test, the value is the opposite one.
+ * - For `'a' in x`, that item is added to the list or removed from it, or that key is removed from the map.
+ * - For a comparison with constants, it is the nearest value that passes. If there is none, as for `x != 'a'`, the field is removed.
+ */
 export function wrongFieldIn(part: DecidingPart, item: Value): WrongField {
   const { node, scope, actual } = part
   const object = kubeObjectOf(item)!
+  // `reader` is the expression that reads the field, such as `d.spec.replicas`.
   const { path, reader } = fieldReadBy(node, scope, item)
   const wrong = { object, path, requirement: { test: scope.mask(celSource(node)), isForbidden: actual } }
   if (node.kind === 'has') return { ...wrong, values: removalOf(object, path) }

@@ -1,4 +1,9 @@
-/** Follows a permission to the object that grants it, through groups and aggregated roles, and finds the edits that revoke it. */
+/**
+ * Finds the RBAC objects that grant a permission, also through groups and aggregated roles, and the edits that revoke it.
+ *
+ * Suppose that the ServiceAccount `ci` must not delete Pods, and that its Role allows `get` and `delete` on them. The cause blames that
+ * rule. The first fix takes `delete` out of it, and the second takes `ci` out of the binding.
+ */
 
 import type { ClusterRole, PolicyRule } from '../../../../api/types.generated.ts'
 import {
@@ -31,6 +36,7 @@ export interface Grant {
   readonly subject: number
 }
 
+/** Returns each way in which a binding and a role allow the request. */
 export function grantsOf(world: World, request: Attributes): readonly Grant[] {
   const store = policyOf(world)
   return grantsFor(store, request.user, request.namespace).flatMap(({ binding }) => {
@@ -44,7 +50,7 @@ export function grantsOf(world: World, request: Attributes): readonly Grant[] {
         rule: (role.rules ?? []).findIndex((rule) => ruleAllows(rule, request)),
       }))
       .filter(({ rule }) => rule >= 0)
-    // Changing one's own role is of no use if a built-in one grants the same.
+    // If one of the aggregated roles is built in, only that one is returned, because it would be of no use to change the others.
     return grants.find(({ role }) => isBootstrapped(role)) ?? grants
   })
 }
@@ -53,7 +59,10 @@ export function grantsOf(world: World, request: Attributes): readonly Grant[] {
 const READ_VERBS = ['get', 'list', 'watch']
 const ALL_VERBS = [...READ_VERBS, 'create', 'update', 'patch', 'delete', 'deletecollection']
 
-/** What is left of a rule without the request. Undefined for a wildcard, because only its author knows what it stands for. */
+/**
+ * Returns the rules that allow all that `rule` does, except the `revoked` verbs on the resource of the request. Undefined if the rule
+ * does not name that resource, as with a wildcard, because only its author knows what a wildcard stands for.
+ */
 function narrowedRules(
   rule: PolicyRule,
   request: Attributes,
@@ -69,6 +78,7 @@ function narrowedRules(
   ].filter((left) => left.resources.length > 0 && left.verbs.length > 0)
 }
 
+/** The edit that takes the subject out of the binding. */
 const unbinding = ({ binding, subject }: Grant): Edit =>
   binding.subjects!.length > 1
     ? setTo(fieldOf(binding, 'subjects', subject), undefined)
@@ -79,6 +89,7 @@ function revokedVerbsOf(verb: string, bannedVerb: string): readonly string[] {
   return verb === 'get' ? READ_VERBS : [verb]
 }
 
+/** The edit that takes the permission out of the role. If the role is built in or cannot be narrowed, it unbinds the subject instead. */
 function narrowing(grant: Grant, request: Attributes, bannedVerb: string): Edit {
   const revoked = revokedVerbsOf(request.verb, bannedVerb)
   const rules = grant.role.rules!.map((rule) => narrowedRules(rule, request, revoked))
@@ -98,7 +109,7 @@ function ruleText({ verbs, resources, nonResourceURLs }: PolicyRule, request: At
 const isAggregated = ({ binding, role }: Grant): boolean =>
   role.metadata.name !== binding.roleRef.name && !isBootstrapped(role)
 
-/** Undefined unless the binding is to blame, and not the rule. */
+/** Says why the binding is to blame: it binds a whole system group, or a built-in role. Undefined if the rule of the role is to blame. */
 function bindingFault(
   grant: Grant,
 ): { readonly culprit: 'group' | 'built-in-role'; readonly blamed: ObjectField } | undefined {
@@ -110,7 +121,10 @@ function bindingFault(
   return isBootstrapped(role) ? { culprit: 'built-in-role', blamed: fieldOf(binding, 'roleRef') } : undefined
 }
 
-/** @param bannedVerb That of the ban, which may be wider than the verb of the request that has broken it. */
+/**
+ * Blames the first grant of the request. Each of its fixes revokes all grants. Undefined if no binding grants the request.
+ * @param bannedVerb The verb that the condition forbids. It may be `*`, and so be wider than the verb of the request.
+ */
 export function grantCause(
   world: World,
   request: Attributes,
@@ -150,10 +164,10 @@ export function grantCause(
 }
 
 /**
- * For a ban on only some objects of a resource, a rule without `resourceNames` is to blame. Revoking the whole grant would go too far. The
- * API server stores an empty list as no list, so the two cannot be told apart.
- *
- * @param allowedNames Empty if the condition only names an object that is banned.
+ * Refines the cause for a ban that covers only some objects of a resource, such as one Secret. If the rule has no `resourceNames`, that
+ * is what it blames, because revoking the whole grant would go too far. The rule may also have had an empty list, which the API server
+ * stores as no list.
+ * @param allowedNames The names that the fix lists. Empty if the condition only names an object that is banned.
  */
 export function withUnnamedRule(
   world: World,
@@ -165,7 +179,7 @@ export function withUnnamedRule(
   const rule = grant.role.rules![grant.rule]!
   if (bindingFault(grant) || rule.resourceNames?.length) return cause
   const blamed = fieldOf(grant.role, 'rules', grant.rule, 'resourceNames')
-  // The names would also restrict the other resources of the rule.
+  // If the rule has several resources, there is no edit, because the names would restrict the others too.
   const isEditable = allowedNames.length > 0 && rule.resources?.length === 1
   return {
     ...cause,

@@ -1,4 +1,7 @@
-/** Tells where a directory was stored, and why that storage is gone. */
+/**
+ * Describes a violation of `lostData`: where a directory was stored, and why that storage is gone. For example, a StatefulSet keeps
+ * `/data` in an emptyDir, which is deleted with its Pod. The cause blames that volume, and its fix replaces it with a claim.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { StatefulSet, VolumeMount } from '../../../../api/types.generated.ts'
@@ -31,7 +34,7 @@ function directoryStorageOf({ storage, pod }: DataLoss): DirectoryStorage {
   }
 }
 
-/** The container has a claim, but at another path. */
+/** If the directory was in no volume, finds a writable claim that the container mounts at another path, probably by mistake. */
 function misplacedClaimOf(
   world: World,
   { pod, storage }: DataLoss,
@@ -53,7 +56,10 @@ function misplacedClaimOf(
 
 const NEW_CLAIM_SPEC = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
 
-/** Replaces the volume of this name, or adds it. The replicas of a Deployment cannot each have a claim. */
+/**
+ * Returns the edits that make the volume of this name a claim, whether or not it exists yet. There are none unless the workload is a
+ * StatefulSet, or a Deployment with one replica. The replicas of a larger Deployment cannot each have a claim.
+ */
 function claimEdits({ workload }: DataLoss, name: string): readonly Edit[] {
   const { spec, metadata } = workload as StatefulSet
   const volumes = fieldOf(workload, 'spec', 'template', 'spec', 'volumes')
@@ -81,6 +87,13 @@ function claimEdits({ workload }: DataLoss, name: string): readonly Edit[] {
   ]
 }
 
+/**
+ * Returns the field to blame and its fix, by where the directory was:
+ *
+ * - In a claim, it blames a retention policy of `Delete`, and sets it to `Retain`. Without such a policy, there is no fix.
+ * - In another volume, such as an emptyDir, it blames that volume, and replaces it with a claim.
+ * - In the container itself, it blames `volumeMounts`, and adds a claim and a mount.
+ */
 function storageChange(
   world: World,
   loss: DataLoss,
@@ -133,7 +146,7 @@ export function dataBreach(snapshot: Snapshot, reference: string, container: str
     misplacedMount: misplaced?.mount,
   }
   const change = storageChange(world, loss, container, directory)
-  // A second claim is tried only if the Check does not pass with the first one moved.
+  // The first fix mounts the existing claim at the directory. A second claim is tried only if the Check does not pass with that.
   const move = misplaced && {
     ...misplaced.mountPath,
     edits: [[setTo(misplaced.mountPath, directory)], ...(change.edits ?? [])],

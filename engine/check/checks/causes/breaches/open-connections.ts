@@ -1,4 +1,9 @@
-/** Finds why NetworkPolicies leave a connection open, and the edits that close it. */
+/**
+ * Finds why NetworkPolicies leave a connection open that a condition forbids, and the edits that close it.
+ *
+ * Suppose that the Pods with `app!=web` must not reach `db`, and one does. Either a Pod uses the network of its node, or no policy
+ * selects `db`, or a rule admits that client. If no policy selects `db`, the fix may add one that admits only `app=web`.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Operator } from '../../../../api/selector.ts'
@@ -28,7 +33,10 @@ const OPPOSITES: Readonly<Partial<Record<Operator, string>>> = {
   in: 'NotIn',
 }
 
-/** The Pods of the server's namespace that a ban does not cover. */
+/**
+ * Turns the selector of the banned clients into peers for the others: `app!=web` gives the peer `app=web`. These are the clients that a
+ * policy should still admit, and they cover only the server's namespace.
+ */
 export function peersOutside(banned: Selection | undefined): Peers {
   const selector = parseSelector(banned?.selector ?? '')
   return (isSelectorError(selector) ? [] : selector).flatMap(({ key, operator, values }): NetworkPolicyPeer | [] => {
@@ -41,7 +49,11 @@ export function peersOutside(banned: Selection | undefined): Peers {
 export const hostNetworkCause = (world: World, pod: Pod): DetectedCause =>
   detected({ type: 'host-network', pod: pod.metadata.name }, podField(world, pod, 'hostNetwork'))
 
-/** @param intended The clients that a new policy should admit, if they are known. */
+/**
+ * The cause for a Pod that no NetworkPolicy selects. If the diagnosis finds a policy with a mistaken `podSelector`, the fix points that
+ * policy at the Pod. Otherwise it adds a policy, if the Pod is the server and its clients are known.
+ * @param intended The clients that a new policy should admit. Empty if they are not known.
+ */
 export function unselectedCause(world: World, pod: Pod, isServer: boolean, intended: Peers): DetectedCause {
   const workload = topWorkloadOf(world, pod)
   const { name, namespace } = workload.metadata
@@ -78,7 +90,10 @@ interface AllowingRule {
   readonly connection: NewConnection
 }
 
-/** The lists that could replace the peers of a rule. None admits more than they do, and none is empty, which would admit everyone. */
+/**
+ * Returns the lists that could replace the peers of a rule, so that it no longer admits the connection. None admits more than the present
+ * peers do. None is empty either, because an empty list admits everyone.
+ */
 function narrowerPeers(
   { policy, isIngress, connection }: AllowingRule,
   peers: Peers,
@@ -88,8 +103,9 @@ function narrowerPeers(
     const spec = { ...policy.spec, ingress: [{ from: [peer] }], egress: [{ to: [peer] }] }
     return allowingRuleIndex({ ...policy, spec }, isIngress ? 'Ingress' : 'Egress', connection) >= 0
   }
-  // A stray dash turns "these Pods in that namespace" into two peers.
+  // A stray dash in the YAML turns the one peer "these Pods in that namespace" into two peers, which admit much more.
   const isSplit = peers.length === 2 && peers.flatMap(Object.keys).sort().join() === 'namespaceSelector,podSelector'
+  // The rule has no peers, or has one with only empty selectors, such as `podSelector: {}`.
   const isOpen = peers.length === 0 || peers.some((peer) => Object.values(peer).flatMap(Object.keys).length === 0)
   return [
     isSplit ? [{ ...peers[0], ...peers[1] }] : [],
@@ -98,6 +114,7 @@ function narrowerPeers(
   ].filter((narrower) => narrower.length > 0 && !narrower.some(admits))
 }
 
+/** Blames the rule that admits the connection. The first fixes narrow its peers, and the last one removes it. */
 export function allowingRuleCause(allowing: AllowingRule, intended: Peers): DetectedCause {
   const { policy, index, isIngress } = allowing
   const blamed = fieldOf(policy, 'spec', isIngress ? 'ingress' : 'egress', index)
@@ -113,6 +130,7 @@ export function allowingRuleCause(allowing: AllowingRule, intended: Peers): Dete
   }
 }
 
+/** Finds why a connection is open. The policies of the server are blamed in preference to those of the client. */
 export function openPathCause(world: World, { client, server, connection }: OpenPath, intended: Peers): DetectedCause {
   const onHost = [client.pod, server].find((pod) => pod?.spec.hostNetwork)
   if (onHost) return hostNetworkCause(world, onHost)

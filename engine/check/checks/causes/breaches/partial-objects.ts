@@ -1,4 +1,8 @@
-/** Tells why a condition that is written as a partial object has the wrong value. */
+/**
+ * Describes the violation of a condition that is written as a partial object, such as `{ kind: Service, spec: { type: NodePort } }`. Such
+ * a condition is true if some object has all of these fields. If one matches and must not, the breach names the field that matches. If
+ * none matches and one must, it names the first difference in an object with the right name and labels, or says that none matches.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { FieldPath } from '../../../../api/pod-template.ts'
@@ -20,7 +24,7 @@ import { breachOfItems, jointBreach } from './combine.ts'
 import { absenceBreach, presenceBreach } from './existence.ts'
 import { fieldBreach, removalOf } from './fields.ts'
 
-/** The paths in `stored` of the values that a matching pattern names. */
+/** Returns the path in `stored` of each value that the pattern names. `stored` must match the pattern. */
 function matchedPaths(pattern: JsonValue | undefined, stored: JsonValue | undefined): readonly FieldPath[] {
   const below = (key: string | number, inner: JsonValue | undefined): readonly FieldPath[] =>
     matchedPaths(inner, jsonAtPath(stored, key)).map((path) => [key, ...path])
@@ -34,7 +38,10 @@ function matchedPaths(pattern: JsonValue | undefined, stored: JsonValue | undefi
   return entries.length > 0 ? entries.flatMap(([key, inner]) => below(key, inner)) : [[]]
 }
 
-/** A difference names an item of a list as `name=web`. The path ends at a list that lacks the item. */
+/**
+ * Turns the path of a difference, which names an item of a list as `name=web`, into one with indexes. If a list lacks the item, the path
+ * ends at that list.
+ */
 function indexedPath(stored: JsonValue | undefined, [step, ...rest]: FieldPath): FieldPath {
   if (step === undefined) return []
   const [field = '', name] = String(step).split('=')
@@ -43,6 +50,7 @@ function indexedPath(stored: JsonValue | undefined, [step, ...rest]: FieldPath):
   return key === -1 ? [] : [key, ...indexedPath(jsonAtPath(stored, key), rest)]
 }
 
+/** Describes an object that matches and must not. Its name, namespace and labels only select it, so they are not blamed. */
 function matchBreach(
   world: World,
   { fields, identity }: PartialObject,

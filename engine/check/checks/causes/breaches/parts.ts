@@ -1,4 +1,7 @@
-/** Reads the parts of a condition by their meaning, so that all ways to spell one question lead to the same cause. */
+/**
+ * Reads the parts of a condition by their meaning, so that all ways to spell one question lead to the same cause. For example,
+ * `!pods.exists(p, X)`, `pods.all(p, !X)` and `pods.filter(p, X).size() == 0` all become a search for the Pods that pass `X`.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import { celSource, isCallOf, operandsOf } from '../../../../conditions/functions/syntax.ts'
@@ -10,6 +13,7 @@ import type { ExplanationScope } from '../../explain/explain.ts'
 import type { Breach } from '../words/model.ts'
 import { kindAndName, say, subjectFor, zh } from '../words/sentences.ts'
 
+/** A part of a condition that has the wrong value, and so helps to give the whole condition its wrong value. */
 export interface DecidingPart {
   readonly node: Node
   readonly scope: ExplanationScope
@@ -19,6 +23,7 @@ export interface DecidingPart {
   readonly items: readonly Value[]
 }
 
+/** Builds the syntax tree of a call or an operator, such as `_&&_`, that is not in the text of the condition. */
 export const callOf = (name: string, ...args: readonly Node[]): Node => ({
   kind: 'call',
   name,
@@ -38,7 +43,7 @@ export function testsFor(node: Node, value: boolean): readonly Node[] {
   return [value ? node : callOf('!_', node)]
 }
 
-/** Whether the node, if it has this value, picks items by a name, a namespace or a label. */
+/** Whether the node, if it has this value, picks items by a name, a namespace or a label, as `p.metadata.name == 'web'` does. */
 export function selectsByIdentity(node: Node, value = true): boolean {
   if (node.kind !== 'call') return false
   if (node.name === '!_') return selectsByIdentity(node.args[0]!, !value)
@@ -52,14 +57,18 @@ export function selectsByIdentity(node: Node, value = true): boolean {
 /** `exists`, `all`, `filter` and `ready()` all look for the items of a list that pass some tests. */
 export interface ItemSearch {
   readonly list: Node
-  /** By these, the tests know the item. */
+  /** The variables by which the tests refer to the item. Each macro in a chain has its own. */
   readonly names: readonly string[]
   readonly tests: readonly Node[]
 }
 
-/** The item of `ready()`, which has no name in the condition. */
+/** The variable for the item of `ready()`, which has no name in the condition. */
 const ITEM = '…'
 
+/**
+ * Reads an expression as a search. `pods.ready().exists(p, X)` searches the list `pods`, with the tests "is ready" and `X`. For `all`,
+ * the tests are negated, so that the search finds the items which violate it. A call of `labelled` stays a part of the list.
+ */
 export function searchOf(node: Node): ItemSearch {
   if (node.kind === 'walk' && node.names.length === 1 && ['filter', 'exists', 'all'].includes(node.name)) {
     const { list, names, tests } = searchOf(node.range)
@@ -81,7 +90,9 @@ export const scopeWithItem = (scope: ExplanationScope, { names }: ItemSearch, it
   names: { ...scope.names, ...Object.fromEntries(names.map((name) => [name, item])) },
 })
 
-/** The items that the search is about, whether or not they pass its other tests. */
+/**
+ * Returns the items that have the name, the namespace and the labels which the search asks for, whether or not they pass its other tests.
+ */
 export function candidatesOf(search: ItemSearch, scope: ExplanationScope): readonly Value[] {
   const list = evaluate(search.list, scope)
   const identity = allOf(search.tests.filter((test) => selectsByIdentity(test)))
@@ -95,7 +106,10 @@ function withValueAt(node: Node, replaced: Node, value: Value): Node {
   return { ...node, target, args: node.args.map((argument) => withValueAt(argument, replaced, value)) }
 }
 
-/** The value nearest to the present one of `reader` with which the part would be satisfied. It is one of `limits`, or next to one. */
+/**
+ * Finds the value that the expression `reader` would need for the part to be satisfied. For `d.spec.replicas > 2`, that is 3. It tries
+ * each of `limits` and the integers next to it, the nearest to the present value first.
+ */
 export function satisfyingValue(
   { node, scope, actual }: DecidingPart,
   reader: Node,

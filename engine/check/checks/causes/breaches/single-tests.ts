@@ -1,4 +1,8 @@
-/** Tells why a single test in a condition has the wrong value: a function of the library, or a comparison. */
+/**
+ * Describes a single test in a condition that has the wrong value. That is a call of one of the functions of Checks, such as
+ * `answers('http://web')`, or a comparison, such as `d.spec.replicas >= 2`. `breach.ts` has taken the condition apart, and this file
+ * passes each test on to the file that knows its kind.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import { allowListAt } from '../../../../conditions/allowed/calls.ts'
@@ -43,6 +47,7 @@ const readyBreach = (object: KubeObject): Breach => ({
   fields: [fieldOf(object, 'status', 'conditions')],
 })
 
+/** For the variable `ready`, names an applied object that is not ready. A Service is named only if nothing else is unready. */
 function manifestsBreach({ world, applied }: Snapshot): Breach | undefined {
   const unready = applied.filter((ref) => readinessAt(world, ref).status === 'not ready')
   const ref = unready.find(({ resource }) => resource !== 'services') ?? unready[0]
@@ -54,6 +59,7 @@ function manifestsBreach({ world, applied }: Snapshot): Breach | undefined {
     : breachAbout('shortage', [], say(`${name} no longer exists.`, `${name}已不存在。`))
 }
 
+/** Describes a call of one of the functions of Checks. Undefined for any other call, and for one that cannot be evaluated. */
 function callBreach(call: Call, { scope, actual }: DecidingPart): Breach | undefined {
   const { snapshot } = scope
   const { name } = call
@@ -80,7 +86,7 @@ function callBreach(call: Call, { scope, actual }: DecidingPart): Breach | undef
   return undefined
 }
 
-/** For a test of no object: what it requires, and the values that it compares. */
+/** Describes a test that reads no API object, by the values that it compares and by what it requires. */
 function plainBreach({ node, scope, actual }: DecidingPart): Breach {
   const requirement = requirementWords({ test: scope.mask(celSource(node)), isForbidden: actual })
   const sides =
@@ -104,6 +110,7 @@ function plainBreach({ node, scope, actual }: DecidingPart): Breach {
   )
 }
 
+/** Puts "For Deployment web: …" before a breach inside a macro, if it is not about the item of that macro already. */
 export function withItem({ items }: DecidingPart, breach: Breach | undefined): Breach | undefined {
   const [item] = kubeObjectsIn(items)
   if (!breach || !item || breach.type === 'rule' || breach.objects.includes(item)) return breach
@@ -115,11 +122,16 @@ export function withItem({ items }: DecidingPart, breach: Breach | undefined): B
   }
 }
 
+/**
+ * Describes a single test. A function of Checks and the variable `ready` have their own descriptions. Any other test is described by the
+ * field that it reads, or by its values if it reads no object. A test that only picks objects, as by their name, is marked as a guard.
+ */
 export function testBreach(part: DecidingPart): Breach {
   const { node, scope, actual, items } = part
   const known =
     node.kind === 'call' ? callBreach(node, part) : celSource(node) === 'ready' && manifestsBreach(scope.snapshot)
   if (known) return withItem(part, known)!
+  // The test may also reach an object by an index, as in `pods[0].spec.nodeName`.
   const indexed = allNodes(node)
     .filter((inner) => isCallOf(inner, '_[_]'))
     .map((inner) => evaluate(inner, scope))

@@ -1,4 +1,8 @@
-/** Blames a Service that selects the Pods of another workload than a condition allows. */
+/**
+ * Blames a Service that selects the Pods of another workload than a condition allows. Suppose that all Pods behind the Service `web` must
+ * have `track: stable`, and that it also selects those of a canary Deployment. The mistake is then in the selector of the Service, and
+ * not in the label of the canary.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Service } from '../../../../api/types.generated.ts'
@@ -11,9 +15,9 @@ import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { WrongField } from './fields.ts'
 
 /**
- * A label in the selector of a workload says which application a Pod belongs to, and cannot be changed. If a condition rejects such a label
- * on a Pod of a Service, the Service has the wrong Pods.
- * @param items The objects of the enclosing macros.
+ * Returns that cause if the rejected label is in the selector of the Pod's workload. Such a label says which application the Pod belongs
+ * to, and cannot be changed, so the Service must have the wrong Pods.
+ * @param items The objects of the enclosing macros, which must include the Service.
  */
 export function wideSelectorCause(
   world: World,

@@ -18,7 +18,7 @@ export interface ObjectField {
   readonly field: FieldPath
 }
 
-/** The resource of a custom kind is left empty. */
+/** Refers to a field of an object, or without a path to the whole object. For a custom kind, `resource` is left empty. */
 export function fieldOf(object: KubeObject, ...field: FieldPath): ObjectField {
   const served = kindOfObject(object.apiVersion, object.kind)
   return { object: referenceTo(served ? resourceNameOf(served) : '', object), field }
@@ -43,7 +43,7 @@ export const setTo = ({ object, field }: ObjectField, value: unknown, ...below: 
   value: value as JsonValue | undefined,
 })
 
-/** The list need not exist yet. */
+/** Returns the edit that adds an item to the end of a list, or that creates the list if it does not exist yet. */
 export function appendTo(object: KubeObject, list: FieldPath, item: unknown): Edit {
   const { length } = jsonListAt(object, ...list)
   return length > 0 ? setTo(fieldOf(object, ...list, length), item) : setTo(fieldOf(object, ...list), [item])

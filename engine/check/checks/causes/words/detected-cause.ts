@@ -26,7 +26,7 @@ export interface DetectedCause extends Omit<RunCause, 'sentence' | 'gist' | 'eff
   readonly stated: readonly Reason[]
   /** The reasons whose fixes are suggested, in this order. */
   readonly suggested: readonly Reason[]
-  /** The reason whose whole statement a heading must keep. */
+  /** The reason whose whole statement is the short form of the cause. Without one, a long cause is cut to its first sentence. */
   readonly gist?: Reason | undefined
 }
 
@@ -36,7 +36,11 @@ export const becauseOf = (reason: Reason): Pick<DetectedCause, 'main' | 'stated'
   suggested: [reason],
 })
 
-/** @param blamed The field in which the cause lies. The remedies of the cause's definition become edits of this field. */
+/**
+ * Makes the result of a detector from one cause.
+ * @param blamed The field in which the cause lies. If the catalogue lists values that may cure the cause, each becomes an edit that sets
+ *   this field.
+ */
 export function detected(cause: CauseInRun, blamed?: ObjectField): DetectedCause {
   const values = definitionOf(cause).remedyValues?.(cause) ?? []
   return {
@@ -49,8 +53,10 @@ export function detected(cause: CauseInRun, blamed?: ObjectField): DetectedCause
 
 type Statements = Pick<DetectedCause, 'stated'>
 
+/** A further sentence for `precededBy` or `followedBy`. It suggests no fix. */
 export const detailOf = (cause: Detail): Statements => ({ stated: [{ source: 'run', cause }] })
 
+/** Puts the sentences of `other` before those of the cause. The type, the field and the fix remain those of `cause`. */
 export const precededBy = (cause: DetectedCause, other: Statements): DetectedCause => ({
   ...cause,
   stated: [...other.stated, ...cause.stated],
@@ -70,5 +76,6 @@ export const reasonsOfBoth = (
   suggested: [...(first?.suggested ?? []), ...(second?.suggested ?? [])],
 })
 
+/** Marks a cause that the run suggests but does not prove. It is printed as "Likely cause: …". */
 export const likely = (cause: DetectedCause | undefined): DetectedCause | undefined =>
   cause && { ...cause, isLikely: true }

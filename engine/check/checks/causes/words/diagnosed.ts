@@ -1,4 +1,9 @@
-/** Turns an answer of the diagnosis into the cause of a broken run. */
+/**
+ * Asks `engine/diagnosis/` why something is broken, and turns its answer into the cause of a broken run.
+ *
+ * That answer is a chain, whose links lead from a symptom to its root. For example: a Deployment is not available, because its Pod cannot
+ * start, because a ConfigMap is missing. The root gives the cause its type, its object and its field.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { World } from '../../../../cluster/world.ts'
@@ -13,7 +18,7 @@ import { becauseOf, type DetectedCause, followedBy } from './detected-cause.ts'
 
 const isEdit = (step: Proposal[number]): step is Edit => ['set', 'add', 'delete'].includes(step.type)
 
-/** A manifest cannot restart anything. */
+/** Returns the edits in each fix that the diagnosis proposes. Its other steps, such as a restart, cannot be made in a manifest. */
 const editsFor = (world: World, chain: Chain): readonly (readonly Edit[])[] =>
   diagnosisPart()
     .proposalsFor(world, chain)
@@ -22,7 +27,10 @@ const editsFor = (world: World, chain: Chain): readonly (readonly Edit[])[] =>
 
 const DEADLINE_FACTORS = [2, 4, 10]
 
-/** The diagnosis proposes no deadline, because a Job that was stopped does not show how long it needs. A replay can try some. */
+/**
+ * For a Job that has exceeded its deadline, returns edits that multiply that deadline by each of `DEADLINE_FACTORS`. The diagnosis
+ * proposes no value, because a Job that was stopped does not show how long it needs. A replay can try some.
+ */
 const longerDeadlines = ({ cause, object, field }: Link): readonly (readonly Edit[])[] =>
   cause.type === 'job-deadline-exceeded' && object && field
     ? DEADLINE_FACTORS.map((factor) => [setTo({ object, field }, cause.seconds * factor)])
@@ -42,10 +50,14 @@ export function causeOfChain(world: World, chain: Chain): DetectedCause {
   }
 }
 
-/** A node that is down is the fault that was injected, and a gap is a limit of the simulation. No manifest changes either. */
+/**
+ * Whether a change of the manifests could remove this cause. A node that is down is the fault that was injected, and a `gap-` cause is a
+ * limit of the simulation, so neither counts.
+ */
 const isActionable = ({ cause: { type }, object }: Link): boolean =>
   type !== 'unknown' && !type.startsWith('gap-') && object?.kind !== 'Node'
 
+/** Diagnoses the subject, such as an object or a request, and returns the chains that end in a fault which the user can correct. */
 export const lastingChains = (world: World, subject: Subject): readonly Chain[] =>
   diagnosisPart()
     .diagnose(world, subject)
@@ -59,7 +71,10 @@ const referencesTo = (objects: readonly KubeObject[]): readonly ObjectReference[
     .map((one) => fieldOf(one).object)
     .filter(({ resource }) => resource)
 
-/** @param excused The causes that the diagnosis finds in these objects do not count, however it comes to them. */
+/**
+ * Diagnoses the objects in order, and returns the first cause that it finds.
+ * @param excused Objects whose causes do not count, even if the diagnosis of another object leads to them.
+ */
 export function diagnosedCause(
   world: World,
   objects: readonly KubeObject[],
@@ -73,7 +88,7 @@ export function diagnosedCause(
     const [chain, ...others] = chainsOf(object).filter((one) => !isExcused(rootOf(one)))
     if (!chain) continue
     const cause = causeOfChain(world, chain)
-    // A lack of room stops a rollout only if no old Pod may make way, so either can be changed.
+    // A lack of room stops a rollout only if no old Pod may be stopped first. So both are stated, and the edits of both are offered.
     const surge = others.find((other) => rootOf(other).cause.type === 'rollout-needs-spare-room')
     if (!surge) return cause
     const ofSurge = causeOfChain(world, surge)
@@ -82,10 +97,10 @@ export function diagnosedCause(
   return undefined
 }
 
-/** Removing its field ends each of these. */
+/** These hold an update or a Job back on purpose, as `paused: true` does. Removing the field ends the hold. */
 const HOLDS: readonly DetectedCause['type'][] = ['observed-update-held', 'observed-paused', 'observed-suspended']
 
-/** They are no faults, but each keeps something from happening. */
+/** The diagnosis does not count these as faults, but each keeps something from happening that a condition may wait for. */
 const BLOCKING_STATES: readonly DetectedCause['type'][] = [
   ...HOLDS,
   'observed-node-skipped',
@@ -96,6 +111,7 @@ const BLOCKING_STATES: readonly DetectedCause['type'][] = [
   'app-variable-outdated',
 ]
 
+/** Returns the first of the `BLOCKING_STATES` in these objects. For a hold, it adds the edit that removes its field. */
 export function observationCause(world: World, objects: readonly KubeObject[]): DetectedCause | undefined {
   const chain = diagnosisPart()
     .observationsOf(world, referencesTo(objects))

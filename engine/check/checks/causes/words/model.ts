@@ -1,4 +1,7 @@
-/** What the detectors of causes read: the violating state, and the part of the run that led to it. */
+/**
+ * The types that the detectors of causes read. A `Breach` says what is wrong at the moment of a violation, such as "only one Pod of `web`
+ * is ready". A `Past` has what led to that moment, such as a drain and the eviction that followed it.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { World } from '../../../../cluster/world.ts'
@@ -10,6 +13,7 @@ import type { ChangeDetail } from '../../verdicts/timeline/changes.ts'
 import type { ObjectField } from './causes.ts'
 import type { DetectedCause } from './detected-cause.ts'
 
+/** A sentence about the cluster, with the objects that the player highlights while it shows that sentence. */
 export interface Scene {
   readonly sentence: Sentence
   readonly subjects: readonly MomentSubject[]
@@ -24,11 +28,16 @@ export interface StoryMoment extends Scene {
 /** What is wrong in the state that violates an expectation. */
 export interface Breach extends Scene {
   /**
-   * `shortage`: too few objects exist or are ready. `surplus`: too many do. `requests`: some fail or are slow. `unrest`: the cluster keeps
-   * changing. `rule`: the `cause` is the whole explanation. `state`: anything else.
+   * - `shortage`: too few objects exist or are ready.
+   * - `surplus`: too many objects exist or are ready.
+   * - `requests`: some requests fail or are slow.
+   * - `unrest`: the cluster keeps changing.
+   * - `rule`: the configuration allows or forbids the wrong thing, such as a permission or a connection, or does not keep data. The
+   *   history of the run does not matter, and `cause` is the whole explanation.
+   * - `state`: anything else, such as a field with a wrong value.
    */
   readonly type: 'shortage' | 'surplus' | 'requests' | 'unrest' | 'rule' | 'state'
-  /** Those that it is about. By default, all that the expectation involves. */
+  /** The objects that the breach is about. If there are none, all that the expectation speaks of are examined. */
   readonly objects: readonly KubeObject[]
   /** What this state alone gives as the cause. The history of the run may give a better one. */
   readonly cause?: DetectedCause | undefined
@@ -36,13 +45,18 @@ export interface Breach extends Scene {
   readonly fact?: Sentence
   /** The fields that decide, the main one first. */
   readonly fields?: readonly ObjectField[]
-  /** It usually only selects what the rest of a condition is about, as a name or `has(x)` does. */
+  /**
+   * This part of the condition is a guard: it usually only picks the objects that the rest is about, as `d.metadata.name == 'web'` or
+   * `has(x)` does. So the other parts explain a violation better.
+   */
   readonly isGuard?: boolean
-  /** A setting or a counterpart is missing, rather than wrong. */
+  /** A setting or a required object is missing, rather than wrong. */
   readonly isOmission?: boolean
+  /** The kind of that required object: `PodDisruptionBudget`, if the condition is that every Deployment has one. */
   readonly counterpartKind?: string | undefined
   /** For a shortage, the kind of which there are too few. */
   readonly lackingKind?: string | undefined
+  /** A sentence for the first moment of the story, such as where the Pods keep their data. */
   readonly setup?: Sentence
   /** For a shortage, how many are required. */
   readonly needed?: number
@@ -52,6 +66,7 @@ export interface Breach extends Scene {
   readonly isAboutReadiness?: boolean
 }
 
+/** The cluster just before an event (`before`), and just after it (`world`). */
 interface Transition {
   readonly before: World
   readonly world: World
@@ -63,7 +78,9 @@ export interface PastAction extends Transition {
   readonly isOverload?: boolean
 }
 
+/** A change of an API object. `detail` says what happened, such as `pod-terminated` or `scaled`. */
 export interface PastWrite extends Transition {
+  /** Who made the change, such as `kubectl` or `horizontal-pod-autoscaler`. */
   readonly actor: string
   readonly object: KubeObject
   readonly detail: ChangeDetail
@@ -76,7 +93,7 @@ export interface StepEdit {
   readonly world: World
 }
 
-/** The part of a run that concerns some objects, up to `world`. */
+/** The history of some objects in a run, from its `start` up to `world`, which is usually the moment of the violation. */
 export interface Past {
   readonly start: World
   readonly world: World
@@ -87,6 +104,6 @@ export interface Past {
   readonly workloads: readonly KubeObject[]
   readonly actions: readonly PastAction[]
   readonly writes: readonly PastWrite[]
-  /** They include those of all other objects. */
+  /** What the commands of the steps have written. Unlike `writes`, this is not limited to the objects concerned. */
   readonly edits: readonly StepEdit[]
 }

@@ -32,7 +32,10 @@ function effectOfReason(reason: Reason): Sentence | undefined {
   return effect && say(effect.en, effect['zh-cn'])
 }
 
-/** The edits of a cause stand for the fix of its main reason, and not for those of the reasons that were joined to it. */
+/**
+ * Whether the fix of this reason says more than the edits of the cause do, so that it is still worth printing after those have failed.
+ * The edits carry out the fix of the main reason, but not the fixes of the reasons that were joined to it.
+ */
 const goesBeyondEdits = (reason: Reason, main: Reason): boolean =>
   reason !== main || (reason.source === 'run' && definitionOf(reason.cause).hasFurtherAdvice === true)
 
@@ -52,7 +55,7 @@ export function runCauseOf({ main, stated, suggested, gist, ...data }: DetectedC
 export const statedCause = ({ sentence, isLikely }: RunCause): Sentence =>
   isLikely ? say(`Likely cause: ${sentence.en}`, `可能的原因：${zh(sentence)}`) : sentence
 
-/** The rules of a policy are too long to be drawn. */
+/** Sums up what a NetworkPolicy does, such as "blocks ingress to port 5432", because its rules are too long to be drawn. */
 function effectOf({ cause }: Link): Sentence | undefined {
   if (!('policy' in cause && 'direction' in cause)) return undefined
   const port = 'port' in cause ? say(` to port ${cause.port}`, `发往端口${cause.port}的`) : NO_WORDS
