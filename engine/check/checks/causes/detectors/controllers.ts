@@ -1,4 +1,8 @@
-/** Finds why the cluster keeps changing, and why an autoscaler chooses a number of replicas that a condition forbids. */
+/**
+ * Finds causes in what changes the number of Pods. One kind explains why the cluster keeps changing, for example because a command and an
+ * autoscaler both set `replicas`. The other explains a number of replicas that a condition forbids, for example because the autoscaler
+ * has `minReplicas: 1` and the condition requires two.
+ */
 
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import { AUTOSCALERS, findAutoscaler } from '../../../../api/scale-target.ts'
@@ -15,6 +19,10 @@ import { type DetectedCause, detected, likely } from '../words/detected-cause.ts
 import type { Breach, Past } from '../words/model.ts'
 import { knownCause } from './outages.ts'
 
+/**
+ * If the last two Pods were terminated by the same component or client, finds out why that repeats. Either the template names the node
+ * that evicts them (`nodeName`), or something other than kubectl keeps evicting them.
+ */
 function evictionLoopCause({ writes }: Past): DetectedCause | undefined {
   const [earlier, last] = writes.filter(({ detail }) => detail.type === 'pod-terminated').slice(-2)
   if (last?.detail.type !== 'pod-terminated' || earlier!.actor !== last.actor) return undefined
@@ -29,6 +37,7 @@ function evictionLoopCause({ writes }: Past): DetectedCause | undefined {
   return detected({ type: 'eviction-loop', workload: nameOf(workload), evictor: last.actor }, fieldOf(workload))
 }
 
+/** The program needs CPU to start and has no readiness probe, so the autoscaler takes that start-up for load, and adds more Pods. */
 function startUpLoadCause({ images }: Past, workload: Deployment): DetectedCause | undefined {
   const container = workload.spec.template?.spec?.containers[0]
   if (!container || container.readinessProbe || !ruleOfContainer(images, container)?.milliCpu?.startup) return undefined
@@ -39,7 +48,10 @@ function startUpLoadCause({ images }: Past, workload: Deployment): DetectedCause
   )
 }
 
-/** @param allowed The number of replicas at which the autoscaler should have stopped, if it is known. */
+/**
+ * Blames one limit of an autoscaler.
+ * @param allowed The number of replicas at which the autoscaler should have stopped, if it is known.
+ */
 export function autoscalerRangeCause(
   autoscaler: KubeObject,
   limit: 'minReplicas' | 'maxReplicas',
@@ -63,11 +75,14 @@ const scalesWorkload = ({ detail, object }: Past['writes'][number]): boolean =>
 const autoscalerScaling = ({ world }: Past, workload: ObjectReference): KubeObject | undefined =>
   findAutoscaler(listObjects(storeOf(world), AUTOSCALERS), workload)
 
-/** The manifest is not to blame for the `replicas` that an autoscaler has written. */
+/**
+ * Blames the autoscaler for a wrong `replicas` that it has written, because the manifest of the workload is not to blame for that. Too
+ * few replicas point to `minReplicas`. Too many point to the CPU that starting Pods use, or else to `maxReplicas`.
+ */
 export function autoscaledCause(past: Past, { cause }: Breach): DetectedCause | undefined {
   const autoscaler = cause?.object && autoscalerScaling(past, cause.object)
   const write = past.writes.findLast(scalesWorkload)
-  // Without a write, it has scaled the workload before the run began.
+  // If the run has no such write, `lastScaleTime` shows whether the autoscaler scaled the workload before the run began.
   const isAutoscaled = write
     ? write.actor === 'horizontal-pod-autoscaler'
     : jsonAtPath(autoscaler, 'status', 'lastScaleTime')
@@ -82,7 +97,10 @@ export function autoscaledCause(past: Past, { cause }: Breach): DetectedCause | 
   )
 }
 
-/** The condition is about the replicas, which a command has lowered from enough, or although an autoscaler manages them. */
+/**
+ * Blames a command that has lowered the `replicas` which the condition is about. It does so if there were enough replicas before, or if
+ * an autoscaler manages them.
+ */
 export function loweredReplicasCause(past: Past, { cause }: Breach): DetectedCause | undefined {
   const write = past.writes.findLast(scalesWorkload)
   if (write?.detail.type !== 'scaled' || write.actor !== 'kubectl') return undefined
@@ -98,6 +116,10 @@ export function loweredReplicasCause(past: Past, { cause }: Breach): DetectedCau
   )
 }
 
+/**
+ * Explains a workload that was scaled at least twice. Either several writers compete for `replicas`, or its autoscaler goes up and down
+ * by itself.
+ */
 function flappingCause(past: Past): DetectedCause | undefined {
   const scalings = past.writes.filter(scalesWorkload)
   const actors = unique(scalings.map(({ actor }) => actor))

@@ -1,4 +1,7 @@
-/** Finds why an object that a condition needs does not exist. */
+/**
+ * Finds why an object that a condition needs does not exist. For example, the claim `data-db-1` is gone because its StatefulSet was
+ * scaled down, and has `whenScaled: Delete`. The object may also have been deleted by a step, or never have existed.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { StatefulSet } from '../../../../api/types.generated.ts'
@@ -22,8 +25,10 @@ export function deletedWorkloadCause({ world, workloads, edits }: Past): Detecte
   return detected({ type: 'workload-deleted', workload: nameOf(deleted) }, fieldOf(deleted))
 }
 
+/** Blames the retention policy of the StatefulSet that has created this claim, if it is `Delete`. */
 function retentionCause({ start, world }: Past, claim: KubeObject): DetectedCause | undefined {
   const { name, namespace } = claim.metadata
+  // The claims of a StatefulSet are named TEMPLATE-STATEFULSET-ORDINAL, as in `data-db-1`.
   const owner = (listObjects(storeOf(start), 'statefulsets.apps', namespace) as readonly StatefulSet[]).find(
     ({ metadata, spec }) =>
       spec.volumeClaimTemplates?.some((one) => `${one.metadata.name}-${metadata.name}` === name.replace(/-\d+$/, '')),
@@ -41,6 +46,10 @@ function retentionCause({ start, world }: Past, claim: KubeObject): DetectedCaus
 /** Controllers create these, so their absence has a deeper cause. */
 const CREATED_KINDS = ['Pod', 'Job', 'ReplicaSet', 'Event']
 
+/**
+ * Explains a shortage by an object of the lacking kind that existed at the start, and is gone now.
+ * @param involved The objects that the condition was about, at the start or at the violation.
+ */
 export function deletedObjectCause(
   past: Past,
   { lackingKind, objects, needed = 0 }: Breach,
@@ -51,6 +60,7 @@ export function deletedObjectCause(
   const gone = involved.find((one) => {
     if (one.kind !== lackingKind || CREATED_KINDS.includes(one.kind)) return false
     const { object } = fieldOf(one)
+    // An object of a custom kind cannot be looked up here, so it counts as gone only if a step has deleted it.
     return object.resource ? !storedObject(storeOf(past.world), object) : isDeletedByStep(one)
   })
   if (!gone || objects.length >= needed) return undefined
@@ -63,6 +73,7 @@ export function deletedObjectCause(
   )
 }
 
+/** No object of the lacking kind has the name and the labels that the condition asks for. */
 export function missingObjectCause({ lackingKind: kind, objects }: Breach): DetectedCause | undefined {
   if (!kind || objects.length > 0 || CREATED_KINDS.includes(kind)) return undefined
   return detected({ type: 'missing-object', kind })

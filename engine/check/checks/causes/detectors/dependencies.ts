@@ -1,4 +1,7 @@
-/** Explains a violation by a fault that hits something on which the application depends, and none of its Pods. */
+/**
+ * Explains a violation by a fault that hits none of the application's Pods, but something on which it depends. For example, requests fail
+ * during a DNS outage, or a deadline is missed while a controller is down.
+ */
 
 import { withDistinctRoots } from '../../../../diagnosis/model/chain.ts'
 import type { FaultKind } from '../../../../search/faults/catalogue.ts'
@@ -19,7 +22,10 @@ const OF_DEADLINES: Readonly<Partial<Record<FaultKind, DetectedCause>>> = {
   WatchDrop: CONTROL_PLANE_DELAY,
 }
 
-/** Only a fault that still lasts counts. */
+/**
+ * Blames the latest such fault that still lasts. A fault of DNS or of the network explains failed requests, and one of the control plane
+ * explains a missed deadline.
+ */
 export function dependencyCause(
   { actions, world }: Past,
   { type }: Breach,
@@ -33,9 +39,12 @@ export function dependencyCause(
     .at(-1)
 }
 
-/** What a condition waits for may be the work of an object that it does not name, such as a Job. Only a fault that arose in the run counts. */
+/**
+ * Diagnoses the whole cluster, and returns a problem that was not there at the start of the run. That helps if a condition waits for the
+ * work of an object that it does not name, such as a Job.
+ */
 export function faultElsewhereCause(past: Past): DetectedCause | undefined {
-  // The diagnosis would blame the program for a fault that was injected.
+  // A run with an injected fault is skipped, because the diagnosis would blame the program for its effects.
   if (past.actions.some(({ step }) => 'fault' in step)) return undefined
   const chains = lastingChains(past.world, { type: 'cluster' })
   const earlier = chains.length > 0 ? lastingChains(past.start, { type: 'cluster' }) : []

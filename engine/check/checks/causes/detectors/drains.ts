@@ -13,6 +13,10 @@ import type { Past } from '../words/model.ts'
 import { faultsOf, podsHitBy, podsOfWorkloads } from '../words/pods.ts'
 import { symptomCause } from './outages.ts'
 
+/**
+ * Finds why the eviction of this Pod is refused: several budgets cover it, or its budget protects it although it is not ready, or its
+ * budget allows no disruption at the moment. Undefined if no budget is in the way.
+ */
 function refusedEvictionCause(past: Past, pod: Pod): DetectedCause | undefined {
   const { world } = past
   const budgets = budgetsOf(world, pod)
@@ -28,17 +32,21 @@ function refusedEvictionCause(past: Past, pod: Pod): DetectedCause | undefined {
       fieldOf(budget, 'spec', 'unhealthyPodEvictionPolicy'),
     )
   const cause = diagnosedCause(world, [budget])
-  // The explainer of outages knows the remedies for that.
+  // The cause from `symptomCause` is preferred here, because it comes with remedies.
   if (cause?.type === 'budget-allows-no-disruption') return refusal() ?? cause
   return cause && precededBy(cause, detailOf({ type: 'drain-cannot-evict', pod: pod.metadata.name }))
 }
 
+/**
+ * Looks at the Pods that are still on a cordoned node, or that a drain should have evicted, and explains the first that cannot be
+ * evicted.
+ */
 export function blockedDrainCause(past: Past): DetectedCause | undefined {
   const { world, workloads } = past
   const cordoned = clusterNodes(world)
     .filter(({ spec }) => spec?.unschedulable)
     .map(keyOf)
-  // A drain may have given up, and released its node.
+  // A drain may have given up and uncordoned its node, so the Pods that it hit are looked at too.
   const drained = faultsOf(past, 'NodeDrain')
     .flatMap((action) => podsHitBy(action, workloads))
     .map(({ metadata }) => metadata.uid)

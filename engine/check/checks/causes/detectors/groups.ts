@@ -1,4 +1,9 @@
-/** Several causes may fit one broken run. This file groups their detectors, and decides which group is asked first. */
+/**
+ * Chooses the cause of a broken run. A detector is a function that recognises one cause, and returns undefined if that does not fit.
+ *
+ * Several may fit one run. If a Pod was preempted, for example, it is also true that its workload had no spare replica, but that explains
+ * less. So this file puts the detectors into groups, asks the most specific group first, and takes the first answer.
+ */
 
 import { isDeleting, type KubeObject } from '../../../../api/object.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
@@ -74,13 +79,18 @@ export interface BrokenRun {
   readonly breach: Breach
   /** The objects that the condition was about, at the start or at the violation. */
   readonly involved: readonly KubeObject[]
+  /** The expectation allows some time (`within`), and that time has run out. */
   readonly hasDeadline: boolean
+  /** For a run with traffic, how the failure spread from one workload to the next. */
   readonly spread: Spread | undefined
 }
 
 type Group = (run: BrokenRun) => DetectedCause | undefined
 
-/** The report points at the line in the manifest, which may still have the right value. */
+/**
+ * Adds a sentence if a step has changed the blamed field. The report points at the line in the manifest, which may still have the right
+ * value.
+ */
 function withStepChange({ start, world, edits }: Past, cause: DetectedCause): DetectedCause {
   const isSelector = cause.object?.kind === 'Service' && cause.field?.includes('selector')
   if (!cause.object || (cause.type !== 'wrong-field' && !isSelector)) return cause
@@ -92,6 +102,10 @@ function withStepChange({ start, world, edits }: Past, cause: DetectedCause): De
   return followedBy(cause, detailOf({ type: 'changed-by-step' }))
 }
 
+/**
+ * For a breach of the type `state`, finds what has written the wrong value: an autoscaler, a command, a Helm upgrade, the manifest
+ * itself, or the kubelet when it killed a container.
+ */
 const writtenCause = (past: Past, breach: Breach): DetectedCause | undefined =>
   breach.type === 'state'
     ? (autoscaledCause(past, breach) ??
@@ -101,15 +115,19 @@ const writtenCause = (past: Past, breach: Breach): DetectedCause | undefined =>
       killedAtShutdownCause(past, breach))
     : undefined
 
-/** A field that is wrong from one instant to the next was written that way. One that stays wrong may be waiting for a rollout. */
+/**
+ * Explains a wrong field by what has written it, or a workload that is ready too early by the Job that it should wait for. It gives no
+ * answer for a missed deadline, because a field that stays wrong may only be waiting for a rollout.
+ */
 const violatingState: Group = ({ past, breach, hasDeadline }) => {
   if (hasDeadline) return undefined
   const written = writtenCause(past, breach)
   const order = startOrderCause(past, breach)
+  // If the Job is only a guess, a known writer of the field is the better answer.
   return (order?.isLikely ? (written ?? order) : order) ?? injectedRestartCause(past, breach) ?? written
 }
 
-/** Each needs a particular sequence of events, of which the later groups would see only the end, such as a missing Pod. */
+/** Causes that each need a particular sequence of events. The later groups would see only the end of it, such as a missing Pod. */
 const chainReactions: Group = ({ past, breach }) =>
   overloadedNodeCause(past) ??
   preemptionCause(past) ??
@@ -123,7 +141,7 @@ const chainReactions: Group = ({ past, breach }) =>
   endedPodCause(past, breach) ??
   likely(leftoverCause(past) ?? (breach.type === 'requests' ? readOnlyMountCause(past) : undefined))
 
-/** What explains only one type of violation. */
+/** Causes that explain only one type of breach: failed requests, a cluster that keeps changing, too many objects, or the state of nodes. */
 const ofSymptom: Group = ({ past, breach, spread }) => {
   if (breach.type === 'requests')
     return foreignEndpointCause(past) ?? withStrandedPod(past, trafficCause(past, spread) ?? earlyReadinessCause(past))
@@ -136,7 +154,10 @@ const ofSymptom: Group = ({ past, breach, spread }) => {
   )
 }
 
-/** A probe misjudges a Pod, or the fault lies outside the Pods. More of them would fail in the same way. */
+/**
+ * A probe misjudges a Pod, or the fault lies outside the Pods, as in a DNS outage. This comes before the causes that call for more Pods,
+ * because those would fail in the same way.
+ */
 const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
   (hasDeadline || breach.type === 'requests' ? unrestartedHangCause(past, hasDeadline) : undefined) ??
   (hasDeadline ? lateRestartCause(past) : undefined) ??
@@ -145,12 +166,16 @@ const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
     : likely(dependentProbeCause(past) ?? slowProbeCause(past, spread) ?? hastyRolloutCause(past))) ??
   likely(dependencyCause(past, breach, hasDeadline))
 
+/** An autoscaler does not work, or a setting holds a change back, such as `paused: true`. */
 const heldBackCause = (past: Past): DetectedCause | undefined =>
   likely(
     brokenAutoscalerCause(past) ?? observationCause(past.world, [...past.workloads, ...intendedAutoscalersOf(past)]),
   )
 
-/** The diagnosis would blame the program for a crash that was injected. The other Pods show whether it also fails by itself. */
+/**
+ * Asks the diagnosis what is wrong with the workloads, but ignores Pods that have exited only because of injected crashes. The diagnosis
+ * would blame the program for those. The other Pods show whether it also fails by itself.
+ */
 function uninjectedCause(past: Past, breach: Breach): DetectedCause | undefined {
   const { world, workloads } = past
   const unready = podsOfWorkloads(world, workloads).filter((pod) => !reportsReady(pod))
@@ -161,7 +186,7 @@ function uninjectedCause(past: Past, breach: Breach): DetectedCause | undefined 
   return cause?.type === 'probe-times-out' && hadHang(past) ? undefined : cause
 }
 
-/** What keeps Pods away. */
+/** Causes that keep Pods from being replaced or from becoming ready, such as a blocked drain or a Pod that fits on no node. */
 const obstacles: Group = ({ past, breach, hasDeadline }) => {
   const stuck =
     blockedDrainCause(past) ??
@@ -181,7 +206,10 @@ const obstacles: Group = ({ past, breach, hasDeadline }) => {
   )
 }
 
-/** What has taken Pods away, or sends requests past those that are left. If nothing has, the violating state explains itself. */
+/**
+ * Causes that have taken Pods away, such as an eviction, or that keep requests from reaching the Pods that are left. If there is none,
+ * the answer is the cause that the breach itself gives.
+ */
 const losses: Group = ({ past, breach, involved, hasDeadline }) =>
   writtenCause(past, breach) ??
   (breach.type === 'requests'
@@ -192,7 +220,7 @@ const losses: Group = ({ past, breach, involved, hasDeadline }) =>
   (breach.type === 'surplus' ? undefined : (deletedWorkloadCause(past) ?? lossCause(past, breach, hasDeadline))) ??
   breach.cause
 
-/** These are also true of many runs that pass. */
+/** The weakest causes, such as a Pod that is still starting. They are asked last, because they are also true of many runs that pass. */
 const circumstances: Group = ({ past, breach, hasDeadline, spread }) =>
   (breach.type === 'requests' ? slowServerCause(past, spread) : undefined) ??
   heldBackCause(past) ??
@@ -216,7 +244,11 @@ const circumstances: Group = ({ past, breach, hasDeadline, spread }) =>
 
 const UNKNOWN: DetectedCause = detected({ type: 'no-cause-found' })
 
-/** The more a group has to find in a run, the less it can be a coincidence, and the earlier it is asked. */
+/**
+ * Returns the first cause that a group finds, or `no-cause-found`. The more a group has to find in a run, the less its answer can be a
+ * coincidence, and the earlier it is asked. A breach of the type `rule` has its cause already, and two kinds of breach about nodes have
+ * short lists of their own.
+ */
 export function causeOfRun(run: BrokenRun): DetectedCause {
   const { past, breach, involved, hasDeadline } = run
   if (breach.type === 'rule') return breach.cause ?? UNKNOWN
@@ -226,7 +258,8 @@ export function causeOfRun(run: BrokenRun): DetectedCause {
   // Nor does the placement of Pods explain why the autoscaler has kept a node.
   if (hasDeadline && isSurplusOfPoolNodes(past, breach))
     return blockedDrainCause(past) ?? likely(blockedScaleDownCause(past, breach)) ?? UNKNOWN
-  // What takes a Pod away breaks a condition at once. What keeps it away misses a deadline.
+  // A condition on Pods that must always hold breaks as soon as one is lost, so the losses come first. A deadline is missed because the
+  // replacement is held up, so there the obstacles come first, as they do for a wrong state.
   const ofPods = hasDeadline || breach.type === 'state' ? [obstacles, losses] : [losses, obstacles]
   for (const group of [violatingState, chainReactions, ofSymptom, misjudgedHealth, ...ofPods, circumstances]) {
     const cause = group(run)

@@ -1,4 +1,8 @@
-/** Finds the probe that should have noticed a container which hangs, or the grace period that delays its restart. */
+/**
+ * Explains a violation by a container that hangs. It blames the probe that should have noticed that, or the grace period that delays the
+ * restart. For example, a `tcpSocket` readiness probe still succeeds while the program hangs, so the Pod keeps getting requests. The
+ * first fix then turns it into an `httpGet` probe.
+ */
 
 import { keyOf } from '../../../../api/object.ts'
 import type { Container, Pod, Probe } from '../../../../api/types.generated.ts'
@@ -19,12 +23,13 @@ import { knownCause } from './outages.ts'
 const HANDLERS = ['httpGet', 'grpc', 'exec', 'tcpSocket'] as const
 const PROBES = ['readinessProbe', 'livenessProbe'] as const
 
+/** Turns a `tcpSocket` probe into one that sends an HTTP request to the same port. */
 const withRequest = ({ tcpSocket, ...probe }: Probe): Probe =>
   tcpSocket ? { ...probe, httpGet: { path: '/', port: tcpSocket.port } } : probe
 
 const QUICK_TIMING = { periodSeconds: 3, failureThreshold: 3 }
 
-/** A missing probe is made after `model`. */
+/** Returns the edits that lower the timing of a probe to `QUICK_TIMING`. If there is no probe, it adds a quick copy of `model`. */
 function quickProbeEdits(blamed: ObjectField, probe: Probe | undefined, model: Probe | undefined): readonly Edit[] {
   if (!probe) return model ? [setTo(blamed, { ...withRequest(model), ...QUICK_TIMING })] : []
   return Object.entries(QUICK_TIMING)
@@ -32,13 +37,15 @@ function quickProbeEdits(blamed: ObjectField, probe: Probe | undefined, model: P
     .map(([key, value]) => setTo(blamed, value, key))
 }
 
-/** Without a startup probe, the quick timing may kill a program that is still starting. Half the period leaves it more time. */
+/**
+ * Returns a milder edit, which only halves the period. Without a startup probe, `QUICK_TIMING` may kill a program that is still starting.
+ */
 function halvedPeriodEdits(blamed: ObjectField, probe: Probe | undefined): readonly Edit[] {
   const half = Math.floor((probe?.periodSeconds ?? 0) / 2)
   return half > QUICK_TIMING.periodSeconds ? [setTo(blamed, half, 'periodSeconds')] : []
 }
 
-/** The kubelet cannot run a probe whose port name does not resolve, and does not count that as a failure. */
+/** Blames a probe that names a port which the container lacks. The kubelet cannot run it, and does not count that as a failure. */
 function unknownPortNameCause(
   world: World,
   pod: Pod,
@@ -55,12 +62,16 @@ function unknownPortNameCause(
   return followedBy(cause, detailOf({ type: 'probe-never-runs' }))
 }
 
+/** In seconds. The fixes try them in this order. */
 const SHORT_GRACE_PERIODS = [10, 2]
 
 const hasFailedLiveness = (world: World, pod: Pod, { name }: Container): boolean =>
   killsOf(world, pod, name).some(({ reason }) => reason === 'liveness-probe')
 
-/** The liveness probe has noticed the hang, and the kubelet's wait for the container to exit is the longer part of the delay. */
+/**
+ * Blames the grace period if the liveness probe has noticed the hang, and the kubelet then waits longer for the container to exit than
+ * the probe needed to notice it.
+ */
 function gracePeriodCause(world: World, pod: Pod, container: Container): DetectedCause | undefined {
   const { periodSeconds = 10, failureThreshold = 3, terminationGracePeriodSeconds: own } = container.livenessProbe ?? {}
   const grace = own ?? gracePeriodOf(pod)
@@ -75,7 +86,12 @@ function gracePeriodCause(world: World, pod: Pod, container: Container): Detecte
   return { ...cause, edits: shorter.map((period) => [setTo(ofProbe, period)]) }
 }
 
-/** Once the Pod is not ready, only a deadline is missed for want of a restart. */
+/**
+ * Finds the setting to blame for a Pod that hangs. While the Pod is ready and gets requests, that is its readiness probe. If a deadline
+ * was missed, and the Pod is not ready or has no readiness probe, it is the grace period or the liveness probe.
+ *
+ * Undefined if the Pod is not ready and there is no deadline, because the lack of a restart then does no harm.
+ */
 export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boolean): DetectedCause | undefined {
   const isReady = servingPods(world, workloads).some((one) => keyOf(one) === keyOf(pod))
   if (!isReady && !hasDeadline) return undefined
@@ -96,6 +112,7 @@ export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boo
     handler: HANDLERS.find((one) => probe?.[one]) ?? 'none',
   } as const
   const cause = knownCause(world, { ...hang, ...(noticesHang(probe) && { isProbeSlow: true }) }, blamed)
+  // The first fix turns each `tcpSocket` probe into an `httpGet` probe. The further fixes also make the blamed probe quicker.
   const requesting = PROBES.flatMap((one) => {
     const field = containerField(world, pod, container, one)
     const port = container[one]?.tcpSocket?.port
@@ -107,7 +124,10 @@ export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boo
   return cause && { ...cause, edits: [requesting, ...quicker].filter((edits) => edits.length > 0) }
 }
 
-/** A hang in a container that has not been restarted since. Only a deadline can be missed because of one that is over. */
+/**
+ * Explains the violation by an injected hang, if that container has not been restarted since. A hang that is over counts only for a
+ * missed deadline.
+ */
 export function unrestartedHangCause(past: Past, hasDeadline: boolean): DetectedCause | undefined {
   const pod = faultsOf(past, 'ContainerHang')
     .filter(({ step, world }) => hasDeadline || ('fault' in step && world.now + step.duration >= past.world.now))
@@ -117,8 +137,8 @@ export function unrestartedHangCause(past: Past, hasDeadline: boolean): Detected
 }
 
 /**
- * The liveness probe has ended a hang, but so late that the new container is still starting at the deadline. The probe is to blame only if
- * the wait for the restart was longer than the start has been so far.
+ * Blames a liveness probe that has ended a hang, but so late that the new container is still starting at the deadline. The probe is to
+ * blame only if the wait for the restart was longer than the start has been so far.
  */
 export function lateRestartCause(past: Past): DetectedCause | undefined {
   const { world, workloads, writes } = past

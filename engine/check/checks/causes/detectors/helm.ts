@@ -1,4 +1,7 @@
-/** Finds what `helm upgrade` does to objects that the user did not mean to change. */
+/**
+ * Finds what `helm upgrade` does to objects that the user did not mean to change. It may delete an object that is marked as a hook, or
+ * give a Secret a new password because its template calls `randAlphaNum`.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import { HELM_HOOK_ANNOTATION } from '../../../../api/well-known-names.ts'
@@ -22,7 +25,10 @@ function editsOfUpgrades({ actions, edits }: Past): readonly StepEdit[] {
 /** A hook of these kinds is meant to run again at each upgrade. */
 const TASK_KINDS = ['Job', 'Pod']
 
-/** Helm does not update a hook. It deletes the old object, and creates a new one. */
+/**
+ * Blames the hook annotation of an object that is needed all the time, such as a Deployment. Helm does not update a hook. It deletes the
+ * old object, and creates a new one.
+ */
 export function recreatedHookCause(past: Past, { type, objects }: Breach): DetectedCause | undefined {
   if (type !== 'requests' && type !== 'shortage') return undefined
   const concerned = [...past.workloads, ...objects].map(shortTitle)

@@ -1,4 +1,7 @@
-/** Finds why a Job does not finish, or why nothing waits for it. */
+/**
+ * Finds causes in Jobs and CronJobs: why a Job does not finish or does not start, or why nothing waits for it. For example, a Job with
+ * `backoffLimit: 0` gives up after one injected crash, although its program works.
+ */
 
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import { podTemplatePathOf } from '../../../../api/pod-template.ts'
@@ -19,7 +22,10 @@ import { subjectFor } from '../words/sentences.ts'
 
 const LONGER_DEADLINE_FACTORS = [2, 10]
 
-/** A Job has given up, and faults have ended all of its attempts. Otherwise its program fails too. */
+/**
+ * Blames the `backoffLimit` of a Job that has given up, if faults have ended all of its attempts. If they have ended fewer, its program
+ * fails too, and a higher limit would not help.
+ */
 export function exhaustedJobCause({ world, workloads, actions }: Past): DetectedCause | undefined {
   const owners = actions.flatMap((action) => podsHitBy(action, workloads)).map((pod) => controllerOf(pod)?.uid)
   const job = (listObjects(storeOf(world), 'jobs.batch') as readonly Job[]).find(({ metadata, spec, status }) => {
@@ -38,7 +44,10 @@ export function exhaustedJobCause({ world, workloads, actions }: Past): Detected
 
 const isUnfinishedJob = (object: KubeObject): boolean => object.kind === 'Job' && !(object as Job).status?.succeeded
 
-/** A workload has started too early. Unless the condition names the Job, that is only likely to be what it should wait for. */
+/**
+ * Blames a workload that has started before a Job has finished, as an application may before its migration. If the condition does not
+ * name the Job, an unfinished one in the same namespace is taken, and the cause is only likely.
+ */
 export function startOrderCause({ world }: Past, { objects, isAboutReadiness }: Breach): DetectedCause | undefined {
   const workload = objects
     .map((one) => topWorkloadOf(world, one))
@@ -54,6 +63,7 @@ export function startOrderCause({ world }: Past, { objects, isAboutReadiness }: 
   return { ...cause, isLikely: !objects.includes(job), subjects: [subjectFor(job)] }
 }
 
+/** Blames a CronJob with `concurrencyPolicy: Replace`, if a Job was deleted while it was still running. */
 export function replacedJobCause({ workloads, writes }: Past): DetectedCause | undefined {
   const cronJob = workloads.find(
     (one) => one.kind === 'CronJob' && (one as CronJob).spec.concurrencyPolicy === 'Replace',
@@ -68,6 +78,7 @@ export function replacedJobCause({ workloads, writes }: Past): DetectedCause | u
   return detected({ type: 'job-replaced', cronJob: nameOf(cronJob) }, fieldOf(cronJob, 'spec', 'concurrencyPolicy'))
 }
 
+/** Blames a Job that is still running although the next one was due, which `concurrencyPolicy: Forbid` keeps from starting. */
 export function blockedScheduleCause({ world, workloads }: Past): DetectedCause | undefined {
   for (const workload of workloads.filter(({ kind }) => kind === 'CronJob')) {
     const cronJob = storedObject(storeOf(world), fieldOf(workload).object) as CronJob | undefined
@@ -91,8 +102,9 @@ export function blockedScheduleCause({ world, workloads }: Past): DetectedCause 
 }
 
 /**
- * A deadline in the Pod template ends only one attempt, so the Job is still running. The run does not show whether its program hangs or
- * needs more time, so the edits try both: the same deadline for the whole Job, and a longer one for the Pod.
+ * Refines the cause `pod-deadline-exceeded` if the Pod belongs to a Job that is still running. A deadline in the Pod template ends only
+ * one attempt, and the Job then makes another. The run does not show whether its program hangs or needs more time, so the edits try both:
+ * the same deadline for the whole Job, and a longer one for the Pod.
  */
 export function withRetriesAfterDeadline({ world }: Past, cause: DetectedCause | undefined): DetectedCause | undefined {
   if (cause?.type !== 'pod-deadline-exceeded' || !cause.object || !cause.field) return cause

@@ -1,4 +1,10 @@
-/** Finds why a workload had too few Pods, or why its requests failed, from the last thing that took one of its Pods. */
+/**
+ * Finds why a workload had too few Pods, or why its requests failed, from the last thing that took one of its Pods.
+ *
+ * Suppose that a node crashes, and both Pods of `web` were on it. `pod-losses.ts` reports that as an outage whose last loss has the type
+ * `node`. For that type, this file looks at the placement, and blames the missing topology spread constraints. If no such setting is to
+ * blame, the cause is that the workload has no spare replica.
+ */
 
 import { controllerOf, isDeleting, type KubeObject, keyOf } from '../../../../api/object.ts'
 import { AUTOSCALERS, findAutoscaler } from '../../../../api/scale-target.ts'
@@ -26,6 +32,7 @@ import { type Loss, lastOutage, lossesIn, type Outage } from './pod-losses.ts'
 import { unmatchedBudgetCause } from './safeguards.ts'
 import { tolerationsToStay, withSlowFailover } from './tolerations.ts'
 
+/** Blames the number of replicas. If the required number of Pods is known, it proposes enough replicas to have survived these losses. */
 function headroomCause({ workload, losses, replicas, needed, past }: Outage): DetectedCause | undefined {
   const lost = unique(losses.map(({ pod }) => pod.metadata.uid)).length
   if (!['Deployment', 'StatefulSet', 'ReplicaSet'].includes(workload.kind)) return undefined
@@ -39,6 +46,10 @@ function headroomCause({ workload, losses, replicas, needed, past }: Outage): De
   return { ...cause, enoughReplicas }
 }
 
+/**
+ * Explains the loss of Pods with one node, or with the nodes of one zone. It first asks why that would take the whole workload down.
+ * Failing that, it blames the placement, if more Pods were lost than an even spread would have put there.
+ */
 function nodeLossCause({ past, workload, losses, replicas }: Outage): DetectedCause | undefined {
   const { before, pod: first } = losses[0]!
   const nodes = unique(losses.map(({ pod }) => pod.spec.nodeName ?? ''))
@@ -58,6 +69,10 @@ function nodeLossCause({ past, workload, losses, replicas }: Outage): DetectedCa
   return ofAll || isEven ? ofAll : unspreadCause(before, first, { replicas, domain, sharing: lost })
 }
 
+/**
+ * Blames the PodDisruptionBudget, which is missing, selects no Pod, or protects fewer Pods than are needed. Undefined if only one Pod was
+ * lost or there is no spare replica, because a budget cannot help then.
+ */
 function evictionCause({
   last: { before, pod },
   workload,
@@ -81,6 +96,7 @@ function evictionCause({
   )
 }
 
+/** Blames the update strategy, which lets a rollout stop Pods before their replacements are ready. */
 function rolloutCause({ past, workload, last, replicas }: Outage): DetectedCause | undefined {
   const ofAll = symptomCause(past, last.before, workload, () => ({ type: 'down-in-rollout' }))
   if (ofAll || workload.kind !== 'Deployment' || maxUnavailable(workload as never) === 0) return ofAll
@@ -94,6 +110,7 @@ function rolloutCause({ past, workload, last, replicas }: Outage): DetectedCause
   return knownCause(last.before, cause, fieldOf(workload, 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable'))
 }
 
+/** Blames the last scale-down of the workload: `minReplicas` if its autoscaler made it, and otherwise whatever has set `replicas`. */
 function scaleDownCause({ past: { writes, world }, workload, needed }: Outage): DetectedCause | undefined {
   const write = writes.findLast(
     ({ object, detail }) =>
@@ -113,7 +130,10 @@ function scaleDownCause({ past: { writes, world }, workload, needed }: Outage): 
   return autoscalerRangeCause(autoscaler, 'minReplicas', needed)
 }
 
-/** The last Pod that was lost was preempted, and its replacement is not ready. */
+/**
+ * Blames the priority class, if the last Pod that was lost was preempted and its replacement is not ready. The fix gives the workload the
+ * class of a pending Pod with a higher priority.
+ */
 export function preemptionCause(past: Past): DetectedCause | undefined {
   const { world } = past
   const outage = lastOutage(past, 0)
@@ -126,11 +146,11 @@ export function preemptionCause(past: Past): DetectedCause | undefined {
     ({ spec }) => !spec.nodeName && (spec.priority ?? 0) > (pod.spec.priority ?? 0),
   )
   const name = preemptor?.spec.priorityClassName
-  // Those classes are for the components of the cluster.
+  // A `system-` class is not proposed, because those are for the components of the cluster.
   return cause && { ...cause, edits: name && !name.startsWith('system-') ? [[setTo(blamed, name)]] : [] }
 }
 
-/** What the kind of the loss points to, beyond the number of replicas. */
+/** Finds the setting that the type of the last loss points to, such as the budget for an eviction, or the memory limit for an OOM kill. */
 function specificCause(outage: Outage): DetectedCause | undefined {
   const { past, workload, last, losses } = outage
   const { world } = past
@@ -173,7 +193,10 @@ function specificCause(outage: Outage): DetectedCause | undefined {
 
 const UNNOTICED_FAILURE: DetectedCause = detected({ type: 'unnoticed-failure' })
 
-/** Other Pods could serve, but requests go to one that cannot. */
+/**
+ * Explains why requests go to a lost Pod although others could serve them. After a crash of the container or of its node, Kubernetes has
+ * not noticed the failure yet. For a Pod that is terminating, the cause lies in how it shuts down.
+ */
 function misroutedCause({ past, workload, last }: Outage): DetectedCause | undefined {
   if (servingPods(past.world, [workload]).every((pod) => keyOf(pod) === keyOf(last.pod))) return undefined
   if (last.type === 'rollout' && (workload as Deployment).spec.strategy?.type === 'Recreate') return undefined
@@ -190,7 +213,10 @@ function misroutedCause({ past, workload, last }: Outage): DetectedCause | undef
 const neverRestarted = (pod: KubeObject): DetectedCause =>
   detected({ type: 'never-restarted', pod: nameOf(pod) }, fieldOf(pod, 'spec', 'restartPolicy'))
 
-/** A fault has ended a Pod for good. What follows from that, such as a Service without endpoints, is no cause. */
+/**
+ * Blames `restartPolicy: Never`, if a fault has ended a Pod that has no controller. This is asked early, so that a mere consequence, such
+ * as a Service without endpoints, is not taken for the cause.
+ */
 export function endedPodCause(past: Past, { type }: Breach): DetectedCause | undefined {
   const last = ['requests', 'shortage'].includes(type) ? lossesIn(past).at(-1) : undefined
   if (!last || !['crash', 'hang'].includes(last.type)) return undefined
@@ -199,6 +225,7 @@ export function endedPodCause(past: Past, { type }: Breach): DetectedCause | und
   return hasEnded ? neverRestarted(pod) : undefined
 }
 
+/** Blames a Pod that has no controller, because nothing replaces it. */
 function unmanagedCause({ workload, last }: Outage): DetectedCause | undefined {
   if (workload.kind !== 'Pod' || controllerOf(workload)) return undefined
   if (last.type === 'crash' && last.pod.spec.restartPolicy === 'Never') return neverRestarted(workload)
@@ -213,7 +240,10 @@ function isStillServing({ world }: Past, { pod, before }: Loss): boolean {
   return world.now - before.now < seconds(sleep) && others.length > 0
 }
 
-/** The setting, other than the number of replicas, that has left a workload with fewer Pods than it needs. */
+/**
+ * Finds the setting, other than the number of replicas, that has left a workload with fewer than `needed` Pods. It looks for one only if
+ * the workload has replicas to spare, or if a rollout or a scale-down took the Pod.
+ */
 export function excessLossCause(past: Past, needed: number): DetectedCause | undefined {
   const outage = lastOutage(past, needed)
   return outage && (outage.replicas > needed || ['rollout', 'scale-down'].includes(outage.last.type))
@@ -221,12 +251,23 @@ export function excessLossCause(past: Past, needed: number): DetectedCause | und
     : undefined
 }
 
+/**
+ * Explains a breach by the last loss of a Pod. It takes the first of these that fits:
+ *
+ * 1. Requests still go to the lost Pod.
+ * 2. A setting has allowed this type of loss.
+ * 3. The Pod has no controller.
+ * 4. The workload has no spare replica.
+ *
+ * For a missed deadline, it adds how long Kubernetes waits for a failed node (`tolerations.ts`).
+ */
 export function lossCause(past: Past, breach: Breach, hasDeadline: boolean): DetectedCause | undefined {
   const losses = lossesIn(past).filter((loss) => breach.type !== 'requests' || !isStillServing(past, loss))
+  // Unless the condition gives a number, requests need one Pod, and anything else needs none.
   const outage = lastOutage(past, breach.needed ?? Number(breach.type === 'requests'), losses)
   if (!outage) return undefined
   const { last, workload } = outage
-  // A rollout that is late is meant to stop its old Pods.
+  // If a rollout is late, the old Pods that it has stopped are not the cause, because it is meant to stop them.
   if (hasDeadline && outage.needed === 0 && last.type === 'rollout') return undefined
   const isOwnFault = ['hang', 'probe', 'memory', 'pressure', 'taint'].includes(last.type)
   // More replicas would not repair a condition that is not about their number.

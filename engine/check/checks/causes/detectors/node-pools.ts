@@ -1,4 +1,7 @@
-/** Finds why the node autoscaler keeps a node, or adds none for a Pod. */
+/**
+ * Finds why the node autoscaler keeps a node, or adds none for a Pod. For example, it keeps a nearly empty node because a Pod there has
+ * local storage, or it adds no node because the only pool that would fit has a taint which the Pod does not tolerate.
+ */
 
 import { isDeleting } from '../../../../api/object.ts'
 import type { Pod, Taint } from '../../../../api/types.generated.ts'
@@ -61,7 +64,7 @@ function evictionBlockerOf(pod: Pod, blocker: ScaleDownBlocker): EvictionBlocker
   return { type: blocker.type }
 }
 
-/** The autoscaler has tried to empty one of the surplus nodes, and may not evict a Pod there. */
+/** Blames a Pod that the autoscaler may not evict, on one of the surplus nodes that it has tried to empty. */
 export function blockedScaleDownCause({ world }: Past, { objects }: Breach): DetectedCause | undefined {
   const autoscaler = world.autoscaler!
   const { members, removals, unneededSince, unremovableUntil } = autoscaler
@@ -97,8 +100,8 @@ interface TaintedPool {
 }
 
 /**
- * A pool that would grow for the Pod but for its taints. Undefined if another node or pool suits the Pod and is only full or
- * away, because the taints are then meant to keep that Pod out.
+ * Returns a pool that would grow for the Pod if the Pod tolerated its taints. Undefined if an existing node or another pool suits the
+ * Pod, and is only full or unavailable, because the taints are then meant to keep that Pod out.
  */
 function onlySuitablePool(world: World, pod: Pod): TaintedPool | undefined {
   const autoscaler = world.autoscaler!
@@ -121,7 +124,10 @@ function onlySuitablePool(world: World, pod: Pod): TaintedPool | undefined {
   return suitable.every(({ taints }) => taints.length > 0) ? suitable.find(({ canGrow }) => canGrow) : undefined
 }
 
-/** The scheduler reports only on the nodes that exist, so its message says nothing of the taints of an empty pool. */
+/**
+ * Blames the tolerations of a pending Pod, if only the taints of a pool keep the autoscaler from adding a node for it. The message of the
+ * scheduler cannot show that, because it reports only on the nodes that exist.
+ */
 export function taintedPoolCause({ world, workloads }: Past): DetectedCause | undefined {
   const { autoscaler } = world
   if (!autoscaler) return undefined

@@ -1,4 +1,7 @@
-/** Finds what keeps a Pod from becoming ready, and what a run shows about the number and the placement of Pods. */
+/**
+ * Finds what keeps a Pod from becoming ready, and what a run shows about the number and the placement of Pods. For example, a restarted
+ * container has `imagePullPolicy: Always` while the registry is down, or a Deployment has two replicas where a condition requires three.
+ */
 
 import { keyFor, keyOf } from '../../../../api/object.ts'
 import { allContainers } from '../../../../api/pod-template.ts'
@@ -20,7 +23,7 @@ import type { Breach, Past } from '../words/model.ts'
 import { faultsOf, podsHitBy, podsOfWorkloads } from '../words/pods.ts'
 import { symptomCause, unspreadCause } from './outages.ts'
 
-/** The pull policy is to blame only if the node has the image. */
+/** Blames the pull policy if a pull has failed in a run with a registry outage, although the node has the image already. */
 export function registryCause(past: Past): DetectedCause | undefined {
   if (faultsOf(past, 'RegistryOutage').length === 0) return undefined
   const write = past.writes.findLast(
@@ -36,6 +39,7 @@ export function registryCause(past: Past): DetectedCause | undefined {
   return undefined
 }
 
+/** Blames the CPU request of a Pod whose node has crashed because it was overloaded. */
 export function overloadedNodeCause({ actions, workloads }: Past): DetectedCause | undefined {
   const overload = actions.find(({ isOverload }) => isOverload)
   if (!overload) return undefined
@@ -46,7 +50,10 @@ export function overloadedNodeCause({ actions, workloads }: Past): DetectedCause
   )
 }
 
-/** The condition reads the node of a Pod, or counts the Pods of a node while all are ready. */
+/**
+ * Blames the topology spread constraints, if the condition reads the node of a Pod, or counts the Pods of a node while all are ready.
+ * After a rollout, it blames a constraint without `matchLabelKeys`, because that also counted the old Pods.
+ */
 export function unevenPlacementCause(
   { world, workloads, writes }: Past,
   { objects, type, fields }: Breach,
@@ -70,7 +77,7 @@ export function unevenPlacementCause(
   const blamed = podField(world, pod, 'topologySpreadConstraints')
   const cause = detected({ type: 'uneven-placement', workload: nameOf(topWorkloadOf(world, pod)) }, blamed)
   const domain = { type: 'node', name: pod.spec.nodeName ?? '' } as const
-  // The remedies are those that spread Pods.
+  // `unspreadCause` only contributes its `outage`, which selects the remedies that spread Pods.
   return { ...unspreadCause(world, pod, { replicas: pods.length, domain }), ...cause }
 }
 
@@ -132,6 +139,7 @@ export function slowStartCause({ world, workloads }: Past): DetectedCause | unde
   )
 }
 
+/** The condition is violated by a Pod that is so new that the scheduler has not even looked at it. */
 export function newPodCause({ objects: [pod], fields, type }: Breach): DetectedCause | undefined {
   const isNew = pod?.kind === 'Pod' && (pod as Pod).status?.phase === 'Pending' && !statusCondition(pod, 'PodScheduled')
   if (!isNew || (type !== 'shortage' && fields?.[0]?.field[0] !== 'status')) return undefined

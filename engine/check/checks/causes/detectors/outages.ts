@@ -1,4 +1,10 @@
-/** Asks the explainer of outages, and turns its answer into the cause of a broken run. */
+/**
+ * Connects the detectors to `engine/diagnosis/outages/`, which finds why a workload does not survive a disruption.
+ *
+ * A detector passes a symptom to `symptomCause`, such as "the workload was down during a rollout", and gets a cause, such as the strategy
+ * `Recreate`. If the detector knows the cause already, `knownCause` gives it the same form. Either way, the result has an `outage`, by
+ * which the catalogue of remedies chooses its fixes, unless the diagnosis of the objects has a more precise cause.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import type { Pod, PodSpec } from '../../../../api/types.generated.ts'
@@ -21,7 +27,10 @@ import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Past } from '../words/model.ts'
 import { objectsTitled } from '../words/requests.ts'
 
-/** Pods with a hostPath volume may need the node that they select. */
+/**
+ * If the cause is a `nodeSelector` with a host name, returns the edit that removes that label. A Pod with a hostPath volume gets none,
+ * because it may need the node that it selects.
+ */
 function unpinningEdits(world: World, { object, field }: ObjectField): readonly Edit[] {
   if (field.at(-1) !== 'nodeSelector') return []
   const spec = jsonAtPath(storedObject(storeOf(world), object), ...field.slice(0, -1)) as PodSpec | undefined
@@ -30,13 +39,13 @@ function unpinningEdits(world: World, { object, field }: ObjectField): readonly 
   return [setTo({ object, field }, undefined, ...(labels.length > 1 ? [HOSTNAME_LABEL] : []))]
 }
 
-/** The cures that the catalogue of remedies lacks. */
+/** Returns the edits for the causes that the catalogue has no remedy for: another value of a policy field, or a wider `nodeSelector`. */
 function outageEdits(world: World, found: IncidentCause): readonly Edit[] {
   const cure = getOwn(POLICY_CURES, found.cause.type)
   return cure ? [setTo(found, cure.value)] : unpinningEdits(world, found)
 }
 
-/** The diagnosis of the workload may know more about these. */
+/** These say only that something has failed. The diagnosis of the workload may know why, so it is asked first. */
 const VAGUE_CAUSES = ['pods-refused', 'image-not-pulled', 'autoscaler-inactive', 'replacements-not-ready']
 
 export function outageCause(world: World, outage: IncidentCause | undefined): DetectedCause | undefined {
@@ -58,6 +67,10 @@ export function outageCause(world: World, outage: IncidentCause | undefined): De
   }
 }
 
+/**
+ * Finds the cause of a symptom of the workload in `world`.
+ * @param symptomOf Gets the port and the container that serve the requests, and returns the symptom.
+ */
 export function symptomCause(
   { images }: Past,
   world: World,
@@ -68,7 +81,7 @@ export function symptomCause(
   return outageCause(world, explainAt({ stages: [], images, worldBefore: () => world }, occurrence, symptomOf)[0])
 }
 
-/** For a cause that the run itself has shown. */
+/** Makes the result for a cause that the run itself has shown, and that therefore need not be looked for. */
 export const knownCause = (
   world: World,
   cause: IncidentCause['cause'],

@@ -1,4 +1,7 @@
-/** Finds why a Pod cannot move to another node, or why requests cannot follow it there. */
+/**
+ * Finds why a Pod cannot move to another node, or why requests cannot follow it there. For example, the node of `web` is drained, and its
+ * replacement stays pending because a `nodeSelector` matches only that node. Such a Pod is called stranded here.
+ */
 
 import { isDeleting } from '../../../../api/object.ts'
 import type { Pod, Service } from '../../../../api/types.generated.ts'
@@ -17,7 +20,10 @@ import { knownCause, symptomCause } from './outages.ts'
 
 const PLACEMENT_FIELDS = [['nodeSelector'], ['affinity', 'nodeAffinity'], ['affinity', 'podAffinity']]
 
-/** Each drops one label of the `nodeSelector` that rules out a node. A Pod with a hostPath volume may need the node that it selects. */
+/**
+ * Returns one fix for each label of the `nodeSelector` that rules out some node. Each removes that label. A Pod with a hostPath volume
+ * gets none, because it may need the node that it selects.
+ */
 function wideningEdits(world: World, pod: Pod): readonly (readonly Edit[])[] {
   if (pod.spec.volumes?.some(({ hostPath }) => hostPath)) return []
   const selector = Object.entries(pod.spec.nodeSelector ?? {})
@@ -26,7 +32,10 @@ function wideningEdits(world: World, pod: Pod): readonly (readonly Edit[])[] {
     .map(([key]) => [setTo(podField(world, pod, 'nodeSelector'), undefined, ...(selector.length > 1 ? [key] : []))])
 }
 
-/** The diagnosis blames the node that is away. The manifest decides why no other one will do. */
+/**
+ * Finds the setting that keeps an unschedulable Pod off the remaining nodes, such as a selector, an affinity or a volume. The diagnosis
+ * would only blame the node that is unavailable. If no setting is found, the message of the scheduler is quoted.
+ */
 export function strandedPodCause(past: Past): DetectedCause | undefined {
   const { world, workloads } = past
   const pod = podsOfWorkloads(world, workloads).find(
@@ -49,8 +58,9 @@ export function strandedPodCause(past: Past): DetectedCause | undefined {
 }
 
 /**
- * Requests fail while a workload has no serving Pod, and its replacement finds no node. A readiness probe cannot be the cause then, even
- * if that Pod later gets requests too early. And the traffic does not show that a `podAffinity` is what rules out the nodes.
+ * Replaces a cause that the traffic suggests, if the workload has no serving Pod and its replacement finds no node. It does so in two
+ * cases. A readiness probe cannot be the cause then, even if that Pod later gets requests too early. And for an unschedulable Pod, the
+ * traffic does not show that a `podAffinity` is what rules out the nodes.
  */
 export function withStrandedPod(past: Past, cause: DetectedCause | undefined): DetectedCause | undefined {
   const blamesProbe = cause?.field?.at(-1) === 'readinessProbe'
@@ -63,7 +73,10 @@ export function withStrandedPod(past: Past, cause: DetectedCause | undefined): D
 
 const LONG_WAIT: Millis = seconds(10)
 
-/** A Pod has a node by the deadline, but has spent most of its life waiting for one. */
+/**
+ * Explains why a Pod was unschedulable earlier. It has a node by the deadline, but has waited for one for most of its life, and for
+ * longer than `LONG_WAIT`.
+ */
 export function lateSchedulingCause(past: Past): DetectedCause | undefined {
   const { world, workloads } = past
   for (const pod of podsOfWorkloads(world, workloads)) {
@@ -75,7 +88,10 @@ export function lateSchedulingCause(past: Past): DetectedCause | undefined {
   return undefined
 }
 
-/** A running node has lost its last Pod of a Service that sends requests to no other node, or has never had one. */
+/**
+ * Blames `internalTrafficPolicy: Local`, with which a Service sends requests only to the Pods on the client's node. It fits if other
+ * nodes have ready Pods, and a running node has lost its last one or has never had one.
+ */
 export function localTrafficCause(
   { start, world, workloads }: Past,
   { objects, localPolicy, cause }: Breach,

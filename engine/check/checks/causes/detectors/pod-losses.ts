@@ -14,6 +14,10 @@ import { getOwn } from '../../../../std/own.ts'
 import type { Past, PastWrite } from '../words/model.ts'
 import { isOnLostNode, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
 
+/**
+ * How a Pod was lost. `memory` is an OOM kill, and `probe` a restart after a failed probe. `pressure` is an eviction by the kubelet, and
+ * `taint` one because of a `NoExecute` taint.
+ */
 type LossType =
   | 'rollout'
   | 'eviction'
@@ -53,6 +57,7 @@ const TERMINATION_LOSSES: Readonly<Record<string, LossType>> = {
   DeletionByTaintManager: 'taint',
 }
 
+/** The loss that a write to a Pod shows, if any. A Pod on a node that is not ready was lost with that node, and is not counted again. */
 function writtenLoss({ detail, object, before }: PastWrite): readonly Loss[] {
   const about = { pod: object as Pod, before }
   if (object.kind !== 'Pod' || isOnLostNode(before, about.pod)) return []
@@ -63,12 +68,13 @@ function writtenLoss({ detail, object, before }: PastWrite): readonly Loss[] {
   return [{ ...about, type: detail.killedFor === 'memory' ? 'memory' : 'probe', container: detail.container }]
 }
 
+/** Returns the losses in the order in which they happened: those by injected faults, and those that the writes to the Pods show. */
 export function lossesIn({ actions, writes, workloads }: Past): readonly Loss[] {
   const ofFaults = actions.flatMap((action) => {
     const type = 'fault' in action.step && FAULT_LOSSES[action.step.fault]
     return type ? podsHitBy(action, workloads).map((pod) => ({ type, pod, before: action.before })) : []
   })
-  // A probe that restarts a hanging container does its job.
+  // If a probe restarts a container that hangs, that is a repair, and no further loss.
   const isRepair = ({ type, pod }: Loss): boolean =>
     type === 'probe' && ofFaults.some((one) => one.type === 'hang' && keyOf(one.pod) === keyOf(pod))
   const written = writes.flatMap(writtenLoss).filter((loss) => !isRepair(loss))
@@ -79,12 +85,14 @@ export interface Outage {
   readonly past: Past
   readonly workload: KubeObject
   readonly last: Loss
-  /** Those since the workload last had all its Pods, including `last`. */
+  /** The losses since the workload last had all its Pods, including `last`. */
   readonly losses: readonly Loss[]
   readonly replicas: number
+  /** How many ready Pods the condition requires. It is 0 if the condition gives no number. */
   readonly needed: number
 }
 
+/** Returns the outage to which the last loss belongs. Undefined if no Pod was lost. */
 export function lastOutage(past: Past, needed: number, all = lossesIn(past)): Outage | undefined {
   const last = all.at(-1)
   if (!last) return undefined
@@ -92,7 +100,8 @@ export function lastOutage(past: Past, needed: number, all = lossesIn(past)): Ou
   const replicas = (workload as Deployment).spec.replicas ?? 1
   const own = all.filter(({ before, pod }) => shortTitle(topWorkloadOf(before, pod)) === shortTitle(workload))
   const lastWhole = own.findLast(({ before }) => servingPods(before, [workload]).length >= replicas) ?? own[0]!
-  // The status of a Pod shows a fault only after some time, so the workload can look whole when the next one comes.
+  // An earlier loss counts too if its Pod is still not ready. The status of a Pod shows a fault only after some time, so the workload may
+  // have looked complete when the next fault came.
   const isAway = ({ pod }: Loss): boolean =>
     !isDeleting(pod) &&
     podsOfWorkloads(past.world, [workload]).some((one) => keyOf(one) === keyOf(pod) && !reportsReady(one))

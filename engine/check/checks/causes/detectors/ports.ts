@@ -1,4 +1,8 @@
-/** Finds requests and probes that go to a port on which the Pods do not listen, or not yet. */
+/**
+ * Finds requests and probes that go to a port on which the Pods do not listen, or not yet. For example, a Pod without a readiness probe
+ * gets requests while its program is still starting. At that instant, this looks like a wrong port, but the rest of the run shows that
+ * the port opens later.
+ */
 
 import { controllerOf, keyOf } from '../../../../api/object.ts'
 import type { Pod, Service } from '../../../../api/types.generated.ts'
@@ -19,6 +23,7 @@ import { causeOfChain } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads, servingPods } from '../words/pods.ts'
 
+/** Blames a `targetPort` of the Service that has changed since the start of the run. */
 export function changedPortCause({ start }: Past, { objects }: Breach): DetectedCause | undefined {
   const service = objects.find(({ kind }) => kind === 'Service') as Service | undefined
   if (!service) return undefined
@@ -34,7 +39,10 @@ export function changedPortCause({ start }: Past, { objects }: Breach): Detected
   return undefined
 }
 
-/** A ready Pod has no open port. It is only starting if it, or another Pod of the same template, listens later in the run. */
+/**
+ * Blames the readiness probe of a ready Pod that has no open port because it is still starting. That is known if it, or another Pod of
+ * the same controller, listens at the end of the run.
+ */
 function latePortCause({ world, end, workloads }: Past): DetectedCause | undefined {
   const pod = servingPods(world, workloads).find((one) => listeningPorts(world, one).length === 0)
   if (!pod) return undefined
@@ -49,7 +57,7 @@ function latePortCause({ world, end, workloads }: Past): DetectedCause | undefin
   )
 }
 
-/** A Pod gets requests only because nothing tests it. Why it has no open port is left open. */
+/** The cause for a Pod that gets requests only because it has no readiness probe. It does not say why the Pod has no open port. */
 function unprobedPodCause(world: World, pod: Pod): DetectedCause {
   return detected(
     { type: 'ready-without-probe', pod: pod.metadata.name },
@@ -57,7 +65,7 @@ function unprobedPodCause(world: World, pod: Pod): DetectedCause {
   )
 }
 
-/** It prefers the Pod at which the request has failed. */
+/** Finds a ready Pod that has neither an open port nor a readiness probe, preferably the one at which the request has failed. */
 function unprobedClosedPod({ world, workloads }: Past, { objects }: Breach): Pod | undefined {
   const pods = servingPods(world, workloads).filter(
     (pod) =>
@@ -66,7 +74,10 @@ function unprobedClosedPod({ world, workloads }: Past, { objects }: Breach): Pod
   return pods.find((pod) => objects.some(({ metadata }) => metadata.uid === pod.metadata.uid)) ?? pods[0]
 }
 
-/** A rollout may replace a Pod before its server has started. The Pods that come after it then show that the program does listen. */
+/**
+ * Blames the missing readiness probe of a Pod that was replaced before its server had started, as by a rollout. The Pods that came after
+ * it show that the program does listen.
+ */
 function replacedEarlyCause(past: Past, breach: Breach): DetectedCause | undefined {
   const { world, end } = past
   const pod = unprobedClosedPod(past, breach)
@@ -79,7 +90,10 @@ function replacedEarlyCause(past: Past, breach: Breach): DetectedCause | undefin
     : undefined
 }
 
-/** A container that has just been restarted has no open port, but the run shows which ones it had before its liveness probe failed. */
+/**
+ * Blames a liveness probe that has killed a container, if it tests another port than the container listened on. A container that has just
+ * been restarted has no open port, so the ports are taken from the earlier states of the run.
+ */
 function misdirectedProbeCause({ start, world, writes }: Past): DetectedCause | undefined {
   const kill = writes.findLast(({ detail }) => detail.type === 'container-stopped' && detail.killedFor === 'liveness')
   if (kill?.detail.type !== 'container-stopped') return undefined
@@ -96,7 +110,12 @@ function misdirectedProbeCause({ start, world, writes }: Past): DetectedCause | 
   return causeOfChain(world, [containerLink(subject, cause, ['livenessProbe', handler, 'port'], [])])
 }
 
-/** The diagnosis sees one instant, at which a port is closed. The rest of the run may show why, or why requests went there. */
+/**
+ * Corrects a cause with what the whole run shows, because the diagnosis sees only one instant, at which a port is closed.
+ *
+ * `pod-port-closed` is replaced if the program was only starting. `probe-ends-slow-start` is replaced if the probe tests the wrong port.
+ * Otherwise it gets the missing readiness probe as a second reason, if requests have failed at a Pod without one.
+ */
 export function withPortHistory(past: Past, breach: Breach, cause: DetectedCause): DetectedCause {
   if (cause.type === 'pod-port-closed') return latePortCause(past) ?? replacedEarlyCause(past, breach) ?? cause
   if (cause.type !== 'probe-ends-slow-start') return cause

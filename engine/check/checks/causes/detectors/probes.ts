@@ -1,4 +1,8 @@
-/** Finds probes that test too much, such as another server, and rollouts that nothing holds back because they test too little. */
+/**
+ * Finds probes that test too much or too little. A probe tests too much if it calls another server. For example, if the liveness probe of
+ * `web` queries the database, the kubelet restarts `web` whenever the database is down. A probe tests too little if a new Pod counts as
+ * ready although it cannot serve, so that nothing holds its rollout back.
+ */
 
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import type { Container, Pod, Probe } from '../../../../api/types.generated.ts'
@@ -17,6 +21,7 @@ import { knownCause, symptomCause } from './outages.ts'
 
 type ProbeField = 'livenessProbe' | 'readinessProbe'
 
+/** Returns the URLs that the program has to call in order to answer this probe, according to its image rule. */
 function addressesProbedBy(past: Past, pod: Pod, container: Container, probe: ProbeField): readonly string[] {
   const path = pathProbedBy(container[probe])
   if (path === undefined) return []
@@ -25,7 +30,7 @@ function addressesProbedBy(past: Past, pod: Pod, container: Container, probe: Pr
   return calls.filter(({ optional }) => !optional).map(({ url }) => url)
 }
 
-/** The writes in which a Pod that had been ready fails, although nothing has hit it or is stopping it. */
+/** Returns the writes in which a Pod that had been ready fails, although no fault has hit it, and it is not being deleted. */
 function unprovokedFailures({ start, writes, actions, workloads }: Past): readonly PastWrite[] {
   const hit = new Set(actions.flatMap((action) => podsHitBy(action, workloads)).map(({ metadata }) => metadata.uid))
   const ready = new Set(servingPods(start, workloads).map(({ metadata }) => metadata.uid))
@@ -40,7 +45,7 @@ function unprovokedFailures({ start, writes, actions, workloads }: Past): readon
   return failures
 }
 
-/** Points a probe at another path. A gRPC health check has none to choose. */
+/** Returns the edits that point a probe at another path, also in the URL of an exec probe. A gRPC health check has no path to change. */
 function pathEdits(blamed: ObjectField, probe: Probe, path: string): DetectedCause['edits'] {
   if (probe.httpGet) return [[setTo(blamed, path, 'httpGet', 'path')]]
   const old = pathProbedBy(probe)!
@@ -50,6 +55,10 @@ function pathEdits(blamed: ObjectField, probe: Probe, path: string): DetectedCau
   })
 }
 
+/**
+ * Blames a probe whose path calls another server, if a Pod that no fault has hit was restarted or became unready. The fix points the
+ * probe at a path that calls nothing, if the image rule has one.
+ */
 export function dependentProbeCause(past: Past): DetectedCause | undefined {
   const failures = unprovokedFailures(past)
   const failure = failures.findLast(({ detail }) => detail.type === 'container-stopped') ?? failures.at(-1)
@@ -81,6 +90,7 @@ export function dependentProbeCause(past: Past): DetectedCause | undefined {
   return cause && { ...cause, edits: ownPath ? pathEdits(blamed, container[probe]!, ownPath) : [] }
 }
 
+/** A Pod that no fault has hit has failed, and its image rule says that it `needs` other servers. */
 export function neededServerCause(past: Past): DetectedCause | undefined {
   const pod = unprovokedFailures(past).at(-1)?.object as Pod | undefined
   const addresses =
@@ -92,7 +102,7 @@ export function neededServerCause(past: Past): DetectedCause | undefined {
   )
 }
 
-/** A request fails at a new Pod that counts as ready. */
+/** Blames the readiness probe if a request fails at a Pod of a new version, although that Pod counts as ready. */
 export function untestedReleaseCause(
   { start, world, workloads }: Past,
   failing: readonly KubeObject[],
@@ -110,7 +120,7 @@ export function untestedReleaseCause(
   )
 }
 
-/** A rollout has given up old Pods for new ones that were ready at first, and then failed. */
+/** Blames `minReadySeconds` if a rollout has given up old Pods for new ones that were ready at first, and then failed. */
 export function hastyRolloutCause(past: Past): DetectedCause | undefined {
   const old = past.writes.findLast(({ detail }) => detail.type === 'pod-terminated' && detail.reason === 'Rollout')
   const workload = old && topWorkloadOf(old.world, old.object)

@@ -1,5 +1,9 @@
 /**
- * Finds causes in the user's own programs: a container that does not come back, a controller in a Pod, and the script of a step.
+ * Finds causes in the user's own programs. There are three kinds:
+ *
+ * - A container stops or restarts badly. For example, it does not start again after a crash because of a lock file in its volume.
+ * - A script in a Pod uses kubectl to act as a controller, and creates too many objects or loses track of some.
+ * - The command of a step fails.
  *
  * Parses text from: kubectl.
  */
@@ -31,7 +35,10 @@ import type { Breach, Past } from '../words/model.ts'
 import { faultsOf, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { symptomCause } from './outages.ts'
 
-/** Whether every exit of a container was injected. The diagnosis would blame the program for those. */
+/**
+ * Whether a crash was injected into the Pod, and no container has restarted more often than that. The diagnosis would blame the program
+ * for those exits.
+ */
 export const hasOnlyInjectedExits = (past: Past, pod: Pod): boolean => {
   const crashes = faultsOf(past, 'ContainerCrash').filter(
     ({ step }) => 'fault' in step && step.target === keyOf(pod),
@@ -42,7 +49,10 @@ export const hasOnlyInjectedExits = (past: Past, pod: Pod): boolean => {
 /** A restarted program counts as stuck once it has run for this much longer than its first start took. */
 const STUCK_AFTER: Millis = seconds(30)
 
-/** A container that listened before a crash has been running again for a long time, and does not listen. */
+/**
+ * Describes a container that listened before a crash, has been running again for a long time, and does not listen. Undefined if there is
+ * none.
+ */
 function stuckRestartOf({ start, world, end, images }: Past, pod: Pod): Detail | undefined {
   const [first] = servingPods(start, [topWorkloadOf(world, pod)])
   if (!first) return undefined
@@ -62,7 +72,11 @@ function stuckRestartOf({ start, world, end, images }: Past, pod: Pod): Detail |
   return undefined
 }
 
-/** A container that ran well exits by itself, or gets stuck, after an injected crash. Only its volumes can differ from its first start. */
+/**
+ * Blames the files in a volume, if a container that ran well exits by itself or gets stuck after an injected crash. Only its volumes can
+ * differ from its first start, provided that the run has no step other than faults, and that no probe or memory limit has killed a
+ * container.
+ */
 export function leftoverCause(past: Past): DetectedCause | undefined {
   const { world, workloads } = past
   const crashed = faultsOf(past, 'ContainerCrash')
@@ -99,8 +113,9 @@ const isWithinGracePeriods = ({ writes }: Past, time: Millis): boolean =>
     .every(({ object, world }) => time < world.now + seconds((object.metadata.deletionGracePeriodSeconds ?? 0) - 1))
 
 /**
- * For requests that a stopping container has cut off.
- * @param abortedAt When the first of them was cut off, if that is known.
+ * Explains requests that a terminating Pod has cut off. Either its sidecar exits before it, or the program exits on SIGTERM without
+ * finishing them, or the kubelet kills it because its grace period is too short.
+ * @param abortedAt When the first of them was cut off, if that is known. Without it, SIGTERM is not blamed.
  */
 export function abortedRequestsCause(past: Past, abortedAt?: Millis): DetectedCause | undefined {
   const last = past.writes.findLast(
@@ -127,8 +142,10 @@ export function abortedRequestsCause(past: Past, abortedAt?: Millis): DetectedCa
   )
 }
 
+/** The exit code after SIGKILL, which is 128 plus the number of that signal. */
 const KILLED_EXIT_CODE = 137
 
+/** Explains a terminating Pod whose container was killed, and not for its memory, in the same way as requests that were cut off. */
 export function killedAtShutdownCause(past: Past, { objects: [pod] }: Breach): DetectedCause | undefined {
   const statuses = pod?.kind === 'Pod' && isDeleting(pod) ? allContainerStatuses(pod as Pod) : []
   const isKilled = statuses.some(
@@ -137,6 +154,7 @@ export function killedAtShutdownCause(past: Past, { objects: [pod] }: Breach): D
   return isKilled ? abortedRequestsCause(past) : undefined
 }
 
+/** The condition limits `restartCount`, and only the injected crashes have raised it. */
 export function injectedRestartCause(past: Past, { objects: [pod], fields }: Breach): DetectedCause | undefined {
   if (fields?.[0]?.field.at(-1) !== 'restartCount' || !hasOnlyInjectedExits(past, pod as Pod)) return undefined
   return detected({ type: 'injected-restart' })
@@ -161,7 +179,10 @@ export function scriptDeletionCause({ writes }: Past, { type, objects }: Breach)
   )
 }
 
-/** A Pod whose script runs kubectl looks after objects that no built-in controller owns. */
+/**
+ * Blames a Pod whose script runs kubectl, if the breach is about objects that no built-in controller owns. With too few objects, the
+ * script has lost track of them. Otherwise it has created too many, or has left some behind when a fault hit it.
+ */
 export function ownControllerCause(
   { start, writes, actions, workloads }: Past,
   { type, objects }: Breach,
@@ -174,7 +195,7 @@ export function ownControllerCause(
   const blamed = fieldOf(topWorkloadOf(start, controller))
   if (type === 'shortage') return detected({ type: 'controller-loses-track', ...script }, blamed)
   const { generateName = controller.metadata.name } = controller.metadata
-  // The script goes on in the Pod that replaces a deleted one.
+  // Only the start of the name is compared, because the script goes on in the Pod that replaces a deleted one.
   if (writes.some(({ detail, actor }) => detail.type === 'created' && actor?.startsWith(generateName)))
     return detected({ type: 'controller-creates-too-many', ...script }, blamed)
   if (objects.length === 0 || !wasHit) return undefined
@@ -185,7 +206,10 @@ export function ownControllerCause(
 const startTimeOf = (pod: Pod): readonly Millis[] =>
   allContainerStatuses(pod).flatMap(({ state }) => instantOf(state?.running?.startedAt ?? '') ?? [])
 
-/** The writes of the installation are not recorded, but the Pods show when they were created, and that no manifest has them. */
+/**
+ * Blames a script that has created too many Pods during the installation, probably because it did not count those that were still
+ * starting. The writes of the installation are not recorded, but each Pod shows when it was created, and that `kubectl run` did it.
+ */
 export function earlySurplusCause({ start }: Past, { type, objects }: Breach): DetectedCause | undefined {
   const script = allPods(start).find(runsKubectl)
   const pods = allPods(start).filter(
@@ -207,7 +231,10 @@ export function earlySurplusCause({ start }: Past, { type, objects }: Breach): D
   )
 }
 
-/** No workload has the Pods that are missing, so they may be left to a script, and that script does not run. */
+/**
+ * Explains missing Pods that no workload has, and that a script may be meant to create. It finds why that script does not run: its Pod
+ * fails, or its image is only a stand-in.
+ */
 export function idleScriptCause(past: Past, { type, objects }: Breach): DetectedCause | undefined {
   const { world, workloads } = past
   const lacksPods = type === 'requests' || type === 'shortage'
@@ -226,6 +253,7 @@ export function skippedCommandCause(past: Past): DetectedCause | undefined {
   )
 }
 
+/** Finds a container that should run kubectl, but whose image kubefold replaces with a stand-in, so that its command is not run. */
 function standInCommandCause({ world, images }: Past, pods: readonly Pod[]): DetectedCause | undefined {
   const isSkipped = (container: Container): boolean => {
     const { image = '', command = [], args = [] } = container
@@ -267,6 +295,7 @@ export function readOnlyMountCause({ start, world, workloads }: Past): DetectedC
   return undefined
 }
 
+/** Quotes the first error that kubectl has printed in a step. */
 export function failedCommandCause({ start, world, actions }: Past): DetectedCause | undefined {
   const line = outputSince(world, outputEnd(start)).find((one) =>
     /^(Error from server|error:|Unable to connect|The connection to)/.test(one),

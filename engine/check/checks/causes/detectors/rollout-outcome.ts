@@ -1,4 +1,10 @@
-/** The first request that a rollout loses may be the start of a lasting outage, whose cause shows only once the old Pods are gone. */
+/**
+ * Looks past the first request that a rollout loses, because that may be the start of a lasting outage.
+ *
+ * Suppose that a release changes the port of its container, but not the `targetPort` of its Service. The first request fails when an old
+ * Pod stops, which points to a missing preStop hook. The wrong port shows only once the old Pods are gone. So this file lets the rollout
+ * finish on a copy of the cluster, and diagnoses that.
+ */
 
 import type { KubeObject } from '../../../../api/object.ts'
 import { replay } from '../../../../cluster/history.ts'
@@ -14,7 +20,10 @@ import { diagnosedTrafficCause } from './traffic.ts'
 const INTERVAL: Millis = seconds(10)
 const MAX_ROLLOUT_TIME: Millis = minutes(5)
 
-/** The end of the run would not do: each command stops at another time, and later steps may break something else. */
+/**
+ * Simulates on from the violation, without further steps, until no old Pod serves or `MAX_ROLLOUT_TIME` has passed. The end of the run
+ * would not do instead: each command stops at another time, and later steps may break something else.
+ */
 function worldAfterRollout({ start, world }: Past, workload: KubeObject): World {
   const servingIn = (state: World) => servingPods(state, [workload]).map(({ metadata }) => metadata.uid)
   const oldPods = servingIn(start)
@@ -24,7 +33,10 @@ function worldAfterRollout({ start, world }: Past, workload: KubeObject): World 
   return later
 }
 
-/** A Service that does not fit the new Pods outranks what has cost the first request. A fix may need the remedies of both. */
+/**
+ * Replaces `first`, the cause of the first failed request, if a Service does not fit the new Pods once the rollout is over. The result
+ * keeps the `outage` of `first`, because a fix may need the remedies of both.
+ */
 export function withRolloutOutcome(past: Past, { type, objects }: Breach, first: DetectedCause): DetectedCause {
   const services = objects.filter(({ kind }) => kind === 'Service')
   const stop = past.writes.findLast(({ detail }) => detail.type === 'pod-terminated')

@@ -1,4 +1,7 @@
-/** Finds a budget, a Service or an autoscaler that exists, and does not do what its author expects. */
+/**
+ * Finds a PodDisruptionBudget, a Service or an autoscaler that exists, and does not do what its author expects. For example, a budget
+ * with a mistyped selector protects no Pod, so a drain evicts all replicas at once.
+ */
 
 import { controllerOf, type KubeObject } from '../../../../api/object.ts'
 import { AUTOSCALERS } from '../../../../api/scale-target.ts'
@@ -21,7 +24,10 @@ import { podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { objectsTitled } from '../words/requests.ts'
 import { outageCause } from './outages.ts'
 
-/** For a workload that no budget covers: one that covers no Pod at all was probably meant for it. */
+/**
+ * For a workload without a budget, blames a budget that covers no Pod at all, because it was probably meant for this workload. It must
+ * have the namespace or the name of the workload, and the fix corrects its selector or its namespace.
+ */
 export function unmatchedBudgetCause(world: World, workload: KubeObject): DetectedCause | undefined {
   const { name, namespace = 'default' } = workload.metadata
   const budget = (listObjects(storeOf(world), 'poddisruptionbudgets.policy') as readonly PodDisruptionBudget[]).find(
@@ -39,7 +45,7 @@ export function unmatchedBudgetCause(world: World, workload: KubeObject): Detect
   return { ...followedBy(cause, consequence), edits: [[edit]] }
 }
 
-/** Those that target a workload, or have its name and may be meant to. */
+/** Returns the autoscalers that target one of the workloads, or that have its name and may be meant to. */
 export const intendedAutoscalersOf = ({ world, workloads }: Past): readonly KubeObject[] =>
   workloads.flatMap(({ metadata: { name, namespace } }) =>
     listObjects(storeOf(world), AUTOSCALERS, namespace).filter(
@@ -50,9 +56,13 @@ export const intendedAutoscalersOf = ({ world, workloads }: Past): readonly Kube
 export const brokenAutoscalerCause = (past: Past): DetectedCause | undefined =>
   diagnosedCause(past.world, intendedAutoscalersOf(past))
 
-/** In percent. If the use stays below these during an overload, the metric is wrong, and not its target. */
+/**
+ * The utilization targets that a fix tries, in percent. If the utilization stays below these during an overload, the autoscaler watches
+ * the wrong metric, and a lower target would not help.
+ */
 const USUAL_TARGETS = [70, 50]
 
+/** Returns one fix for each of the `USUAL_TARGETS` that the `highest` measured utilization would have exceeded. */
 function lowerTargets(world: World, { object }: IncidentCause, resource: string, highest: number): readonly Edit[][] {
   const metrics = jsonListAt(storedObject(storeOf(world), object), 'spec', 'metrics')
   const index = metrics.findIndex((metric) => jsonAtPath(metric, 'resource', 'name') === resource)
@@ -61,7 +71,7 @@ function lowerTargets(world: World, { object }: IncidentCause, resource: string,
   return USUAL_TARGETS.filter((target) => target < highest).map((target) => [setTo({ object, field }, target)])
 }
 
-/** Adds what the autoscaler measured, and the requests of which that is a share. */
+/** For an autoscaler that has added no Pods, adds the utilization that it measured, and the resource requests of which that is a share. */
 export function idleAutoscalerCause(world: World, found: IncidentCause): DetectedCause | undefined {
   const cause = outageCause(world, found)
   const utilization = found.cause.type === 'autoscaler-idle' ? found.cause.utilizations[0] : undefined
@@ -75,6 +85,7 @@ export function idleAutoscalerCause(world: World, found: IncidentCause): Detecte
   return { ...followedBy(cause, measured), edits: lowerTargets(world, found, resource, highest) }
 }
 
+/** Blames `publishNotReadyAddresses`, if the Service has both ready Pods and others, and so sends requests to those too. */
 export function unreadyEndpointCause({ world, workloads }: Past, { objects }: Breach): DetectedCause | undefined {
   const service = objects.find((one) => one.kind === 'Service' && (one as Service).spec.publishNotReadyAddresses)
   const serving = servingPods(world, workloads).length
@@ -85,7 +96,10 @@ export function unreadyEndpointCause({ world, workloads }: Past, { objects }: Br
   )
 }
 
-/** Requests fail at a Pod that shares only its labels with the servers, so no probe or hook of its own would help. */
+/**
+ * Blames a Service that also selects a Pod which is no server, such as that of a Job with the same labels. No probe or hook of that Pod
+ * would help.
+ */
 export function foreignEndpointCause({ world, workloads }: Past): DetectedCause | undefined {
   const concerned = podsOfWorkloads(world, workloads)
   for (const service of listObjects(storeOf(world), 'services') as readonly Service[]) {

@@ -15,7 +15,7 @@ import { type DetectedCause, detected, reasonsOfBoth } from '../words/detected-c
 import { isOnLostNode } from '../words/pods.ts'
 import type { Outage } from './pod-losses.ts'
 
-/** Those of the Pod template. A Pod also has the ones that admission adds. */
+/** Returns the tolerations in the Pod template of a workload. Its Pods also have the ones that admission adds. */
 const tolerationsIn = (workload: KubeObject): readonly Toleration[] =>
   jsonListAt(
     workload,
@@ -24,7 +24,10 @@ const tolerationsIn = (workload: KubeObject): readonly Toleration[] =>
     'tolerations',
   ) as unknown as readonly Toleration[]
 
-/** The tolerations of the workload with those for the taints that evicted its Pod. */
+/**
+ * Returns the tolerations with which the evicted Pod would have stayed: those of its workload, and one for each `NoExecute` taint of its
+ * node.
+ */
 export function tolerationsToStay({ workload, last: { before, pod } }: Outage): readonly unknown[] {
   const taints = clusterNodes(before).find((node) => keyOf(node) === pod.spec.nodeName)?.spec?.taints ?? []
   const added = taints
@@ -40,14 +43,18 @@ const UNREACHABLE = { key: UNREACHABLE_TAINT, effect: 'NoExecute' } as const
 
 const toleratesUnreachable = (toleration: Toleration): boolean => tolerates(toleration, UNREACHABLE)
 
-/** One without a key must go too, or the scheduler may put the replacement on the same node. */
+/**
+ * Returns the tolerations with which a Pod leaves an unreachable node after `SHORT_TOLERATION_SECONDS`. All others that match that taint
+ * are dropped. That includes one without a key, with which the scheduler may put the replacement on the same node.
+ */
 const tolerationsToLeave = (workload: KubeObject): readonly Toleration[] => [
   ...tolerationsIn(workload).filter((one) => !toleratesUnreachable(one)),
   { key: UNREACHABLE_TAINT, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: SHORT_TOLERATION_SECONDS },
 ]
 
+/** Blames a toleration without `tolerationSeconds`, with which a Pod stays on its unreachable node for ever, and is never replaced. */
 function endlessTolerationCause({ workload, last: { before, pod }, past }: Outage): DetectedCause | undefined {
-  // No toleration makes these replace a Pod on an unreachable node.
+  // A bare Pod, or one of a DaemonSet or a StatefulSet, is not replaced while its node is unreachable, whatever its tolerations are.
   if (['Pod', 'DaemonSet', 'StatefulSet'].includes(workload.kind) || !isOnLostNode(past.world, pod)) return undefined
   const toleration = pod.spec.tolerations?.find(toleratesUnreachable)
   if (!toleration || toleration.tolerationSeconds !== undefined) return undefined
@@ -57,6 +64,10 @@ function endlessTolerationCause({ workload, last: { before, pod }, past }: Outag
   )
 }
 
+/**
+ * Blames the wait for a failed node, if the last Pod was lost with one. That wait is the `tolerationSeconds` of the Pod. A StatefulSet
+ * gets a cause of its own, because it replaces no Pod until the old one is known to be gone.
+ */
 function slowFailoverCause({ workload, last, past }: Outage): DetectedCause | undefined {
   if (last.type !== 'node') return undefined
   // The node may have come back just before the deadline.
@@ -75,13 +86,22 @@ function slowFailoverCause({ workload, last, past }: Outage): DetectedCause | un
   )
 }
 
+/**
+ * For a missed deadline, combines the wait for a failed node with `cause`, which says why the loss of the Pod did harm.
+ *
+ * 1. If the Pod tolerates the node for ever, that becomes the cause.
+ * 2. If there was no such wait, or there is no `cause`, nothing changes.
+ * 3. If the condition requires no particular number of Pods, the wait alone is the cause.
+ * 4. Otherwise `cause` stays, and gets the sentences and the edits of the wait too. The wait is told first, unless `cause` blames a field
+ *    that ties the Pod to its node.
+ */
 export function withSlowFailover(outage: Outage, cause: DetectedCause | undefined): DetectedCause | undefined {
   const endless = outage.last.type === 'node' && endlessTolerationCause(outage)
-  // The other remedies stay, because even a prompt replacement may miss the deadline.
+  // The remedies that `cause` selects are kept, because even a prompt replacement may miss the deadline.
   if (endless) return { ...cause, ...endless }
   const slow = slowFailoverCause(outage)
   if (!cause || !slow) return cause
-  // A replacement that may run nowhere else gains nothing from a shorter wait.
+  // If the replacement may run only on the failed node, a shorter wait alone would not help. This decides only the order of the sentences.
   const isPinned = cause.field?.some((key) => ['nodeSelector', 'nodeAffinity', 'nodeName'].includes(String(key)))
   if (outage.needed === 0) return slow
   const both = { ...cause, ...reasonsOfBoth(cause, slow), edits: [...(cause.edits ?? []), ...(slow.edits ?? [])] }

@@ -1,4 +1,7 @@
-/** Finds why there are too many objects at once. */
+/**
+ * Finds why there are too many objects at once. For example, a condition allows only one Pod of `db`, and a rolling update starts the new
+ * Pod before it stops the old one.
+ */
 
 import { controllerOf, isDeleting } from '../../../../api/object.ts'
 import type { CronJob, Job } from '../../../../api/types.generated.ts'
@@ -10,6 +13,7 @@ import { fieldOf, jobField, nameOf } from '../words/causes.ts'
 import { type DetectedCause, detected, likely } from '../words/detected-cause.ts'
 import type { Breach, Past } from '../words/model.ts'
 
+/** Blames `concurrencyPolicy: Allow`, if several Jobs of a CronJob are running at once. */
 function overlappingJobsCause({ world }: Past, { objects }: Breach): DetectedCause | undefined {
   const cronJob = objects.map((object) => topWorkloadOf(world, object)).find(({ kind }) => kind === 'CronJob') as
     | CronJob
@@ -18,12 +22,12 @@ function overlappingJobsCause({ world }: Past, { objects }: Breach): DetectedCau
   return detected({ type: 'overlapping-jobs', cronJob: nameOf(cronJob) }, fieldOf(cronJob, 'spec', 'concurrencyPolicy'))
 }
 
-/** Such as `* 2 * * *`, which is due in each minute of that hour. */
+/** Matches a schedule whose first field is `*`, such as `* 2 * * *`, which is due in each minute of that hour. */
 const EVERY_MINUTE = /^\*\s/
 
 /**
- * A count of Jobs may be about how often they run, or about how many are kept. It is taken for the latter only if the CronJob keeps more
- * than usual.
+ * Blames the schedule of a CronJob that has several Jobs. A condition that counts Jobs may instead be about how many are kept. That is
+ * assumed, and the schedule is not blamed, if the CronJob keeps more Jobs than the default and is not due every minute.
  */
 function frequentScheduleCause({ world }: Past, { objects }: Breach): DetectedCause | undefined {
   const owners = objects.filter(({ kind }) => kind === 'Job').map((job) => topWorkloadOf(world, job))
@@ -39,12 +43,20 @@ function frequentScheduleCause({ world }: Past, { objects }: Breach): DetectedCa
   )
 }
 
+/** Blames `ttlSecondsAfterFinished`, if one of the counted Jobs has completed and is still there. */
 function finishedJobsCause({ world }: Past, { objects }: Breach): DetectedCause | undefined {
   const job = objects.find((one) => one.kind === 'Job' && (one as Job).status?.completionTime)
   if (!job) return undefined
   return detected({ type: 'finished-jobs-kept' }, jobField(topWorkloadOf(world, job), 'ttlSecondsAfterFinished'))
 }
 
+/**
+ * Explains why a Pod runs beside its replacement:
+ *
+ * - It still runs although the API server no longer has it, because of a kubelet with stale data or a forced deletion.
+ * - It belongs to another ReplicaSet of the Deployment, so a rollout runs both versions.
+ * - It is still terminating, and its controller did not wait for that.
+ */
 function overlappingPodsCause(
   { world, workloads: [workload], actions }: Past,
   { objects }: Breach,
@@ -68,7 +80,7 @@ function overlappingPodsCause(
   )
 }
 
-/** A controller has created an object before a fault, and another one after it. */
+/** Blames a controller that has created the last two of the objects in a run with a fault, which probably made it repeat its work. */
 function repeatedCreationCause({ writes, actions }: Past, { objects }: Breach): DetectedCause | undefined {
   const creations = writes.filter(
     ({ detail, object }) =>

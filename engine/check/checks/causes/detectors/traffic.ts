@@ -1,4 +1,10 @@
-/** Finds why requests failed or were slow, from what the traffic of a run has measured. */
+/**
+ * Finds why requests failed or were slow, from what the traffic of a run has measured. For example, if two Pods can serve 100 requests
+ * per second together and get 120, the cause is `too-little-capacity`, and three Pods are needed.
+ *
+ * The measurements come as a `Spread`, which tells how the failure spread through the application. Each of its stages is one event, such
+ * as requests that fail for one reason, or a probe that fails. Their times count from the start of the run.
+ */
 
 import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
 import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
@@ -20,11 +26,16 @@ import { abortedRequestsCause } from './programs.ts'
 import { brokenAutoscalerCause, idleAutoscalerCause, unmatchedBudgetCause } from './safeguards.ts'
 import { unusedConfigCause } from './unused-config.ts'
 
+/** Of the stages of requests that have begun by `until`, returns the one with the most failures, or else with the highest latency. */
 export const worstStageOf = (spread: Spread | undefined, until: Millis): RequestStage | undefined =>
   spread?.stages
     .filter((stage): stage is RequestStage => stage.type === 'requests' && stage.at <= until)
     .sort((one, other) => other.failed - one.failed || other.latency - one.latency)[0]
 
+/**
+ * Explains a server that gets more requests than its Pods can serve. If it has lost Pods, or its autoscaler does not work, that becomes
+ * the main cause. Otherwise it proposes enough replicas.
+ */
 function capacityCause(past: Past, stage: RequestStage | undefined): DetectedCause | undefined {
   if (!stage?.load || stage.load.rate <= stage.load.capacity || stage.load.capacity <= 0) return undefined
   const { rate, capacity, pods } = stage.load
@@ -45,7 +56,10 @@ function capacityCause(past: Past, stage: RequestStage | undefined): DetectedCau
   return deeper ? precededBy(deeper, cause) : { ...cause, enoughReplicas: enough + Math.max(0, away) }
 }
 
-/** More Pods of a server whose workers wait for another would only send that one more calls. */
+/**
+ * Blames the server for which the workers of an overloaded workload were waiting. More Pods of that workload would only send the server
+ * more calls.
+ */
 function slowDependencyCause({ world }: Past, stage: RequestStage | undefined): DetectedCause | undefined {
   const awaited = stage?.load?.awaited
   if (!awaited || awaited.subject === stage.cause.subject) return undefined
@@ -64,7 +78,10 @@ export function slowServerCause({ start, world }: Past, spread: Spread | undefin
   return detected({ type: 'slow-server', server: subject }, workload && fieldOf(workload))
 }
 
-/** The run may show more about a cause than the diagnosis of its traffic does. */
+/**
+ * Turns one of the causes of a spread into the result. For a missing budget or an idle autoscaler, it first looks for the mistake behind
+ * that, such as a wrong selector.
+ */
 function incidentCause(past: Past, found: IncidentCause): DetectedCause | undefined {
   const { world } = past
   const { type } = found.cause
@@ -76,6 +93,7 @@ function incidentCause(past: Past, found: IncidentCause): DetectedCause | undefi
   )
 }
 
+/** Asks the diagnosis why the traffic fails at this instant. A NetworkPolicy that blocks it is preferred to any other answer. */
 export function diagnosedTrafficCause({ world }: Past): DetectedCause | undefined {
   const blocked = blockedProxyCause(world, world.traffic?.sources.map(({ source }) => source) ?? [])
   if (blocked) return blocked
@@ -83,12 +101,16 @@ export function diagnosedTrafficCause({ world }: Past): DetectedCause | undefine
   return denialCause(world, chains) ?? (chains[0] && causeOfChain(world, chains[0]))
 }
 
-/** No lost Pod explains these. */
+/** A request that fails for one of these reasons has gone astray, which no lost Pod explains. */
 const ROUTING_REASONS: readonly unknown[] = ['denied', 'no-route', 'unknown-host']
 
+/**
+ * Explains the requests that had failed or were slow by the time of the violation. It takes the first cause that the spread names.
+ * Failing that, it goes by the reason of the worst stage, and at last looks for an overload.
+ */
 export function trafficCause(past: Past, spread: Spread | undefined): DetectedCause | undefined {
   const stage = worstStageOf(spread, past.world.now - past.start.now)
-  // The causes of a spread are those of the whole run, whose worst part may come after the violation.
+  // If requests went wrong only after the violation, the causes of the spread are about that later time, and do not apply.
   if (!stage && worstStageOf(spread, Number.POSITIVE_INFINITY)) return undefined
   const { reason, subject = '' } = stage?.cause ?? {}
   return (
@@ -108,7 +130,10 @@ export function trafficCause(past: Past, spread: Spread | undefined): DetectedCa
 
 const LONG_TIMEOUT_SECONDS = 10
 
-/** Only the traffic shows why a probe failed in a container that had started well. */
+/**
+ * Explains a probe that failed in a container which had started well. Only the traffic shows why: either the probe calls another server,
+ * or the server was too slow for the probe's `timeoutSeconds`. In that case, the last fix sets `LONG_TIMEOUT_SECONDS`.
+ */
 export function slowProbeCause(
   { start, world, workloads }: Past,
   spread: Spread | undefined,

@@ -11,6 +11,7 @@ import { fieldOf, nameOf } from '../words/causes.ts'
 import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import type { Past } from '../words/model.ts'
 
+/** Finds the field of `source` that names this ConfigMap or Secret. */
 const edgeTo = (source: KubeObject, { kind, metadata }: KubeObject): NameEdge | undefined =>
   edgesFrom(source)
     .filter(isByName)
@@ -21,7 +22,10 @@ const keysOf = (object: KubeObject): string => dataKeysOf(object).toSorted().joi
 /** `site` for `site-v2`, `site-7f3a`, `site2` and `site-old`. */
 const withoutVersion = (name: string): string => name.replace(/[-.](?:old|[a-z]*\d[a-z\d]*)$|\d+$/, '')
 
-/** Equal keys alone prove little, because unrelated Secrets often have `password` or `tls.crt`. */
+/**
+ * Whether `config` has a similar name and the same keys. Equal keys alone prove little, because unrelated Secrets often have `password`
+ * or `tls.crt`.
+ */
 const isNewVersionOf = (config: KubeObject, old: KubeObject): boolean =>
   config.metadata.name !== old.metadata.name &&
   config.metadata.name.includes(withoutVersion(old.metadata.name)) &&

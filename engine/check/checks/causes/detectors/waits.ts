@@ -1,4 +1,7 @@
-/** Finds a setting for which a workload is still waiting when a deadline passes. */
+/**
+ * Finds a setting for which a workload is still waiting when a deadline passes. For example, a rollout must finish within a minute, but
+ * the readiness probe has `initialDelaySeconds: 120`.
+ */
 
 import { isDeleting, type KubeObject } from '../../../../api/object.ts'
 import type { Deployment, Pod, StatefulSet } from '../../../../api/types.generated.ts'
@@ -13,6 +16,13 @@ import type { Past } from '../words/model.ts'
 import { isOnDownNode, isOnLostNode, podsOfWorkloads } from '../words/pods.ts'
 import { settingText } from '../words/sentences.ts'
 
+/**
+ * Returns the field for which this Pod is waiting, if its value is above `USUAL_WAIT_SECONDS`:
+ *
+ * - For a terminating Pod, the grace period, if the workload starts no replacement until the Pod is gone.
+ * - For a ready Pod, `minReadySeconds`, if some ready Pods are not available yet.
+ * - For any other Pod, the `initialDelaySeconds` of a readiness probe that has not run yet.
+ */
 function longWaitOf(world: World, pod: Pod, workload: KubeObject): ObjectField | undefined {
   const ifLong = (field: ObjectField, value = 0): ObjectField | undefined =>
     value > USUAL_WAIT_SECONDS ? field : undefined
@@ -36,6 +46,7 @@ function longWaitOf(world: World, pod: Pod, workload: KubeObject): ObjectField |
     .find(Boolean)
 }
 
+/** Blames such a long wait, or the `OrderedReady` policy of a StatefulSet that creates no further Pod until an earlier one is ready. */
 export function waitCause({ world, workloads }: Past): DetectedCause | undefined {
   for (const pod of podsOfWorkloads(world, workloads)) {
     const workload = topWorkloadOf(world, pod)

@@ -17,7 +17,10 @@ import type { Breach, Past } from '../words/model.ts'
 import { podsOfWorkloads } from '../words/pods.ts'
 import { symptomCause } from './outages.ts'
 
-/** The Pods that would serve a webhook are refused, because that webhook does not answer. */
+/**
+ * Blames a webhook that does not answer, and so keeps the very Pods that would serve it from being created. The fix exempts the namespace
+ * of those Pods from the webhook.
+ */
 export function webhookDeadlockCause(past: Past): DetectedCause | undefined {
   const store = storeOf(past.world)
   for (const { configuration, index, webhook } of configuredWebhooks(store)) {
@@ -41,7 +44,10 @@ export function webhookDeadlockCause(past: Past): DetectedCause | undefined {
   return undefined
 }
 
-/** The condition is about the server of a webhook, and about a Pod that was admitted while that server was away. */
+/**
+ * Blames a webhook that has let a Pod in while none of its servers was ready, usually because of `failurePolicy: Ignore`. The condition
+ * must be about both that Pod and the server of the webhook.
+ */
 export function skippedWebhookCause({ writes, workloads }: Past, { objects }: Breach): DetectedCause | undefined {
   const created = writes.findLast(({ object, detail }) => object.kind === 'Pod' && detail.type === 'created')
   if (!created || !objects.some(({ metadata }) => metadata.uid === created.object.metadata.uid)) return undefined
