@@ -95,7 +95,11 @@ function isBrokenAnyway({ broken, original }: ReplayContext, expectation: Expect
   return !isTheOneToFix && !belongsToStep && original().broken.includes(expectation)
 }
 
-/** Repeats the failed run with changes to its manifests. */
+/**
+ * Repeats the failed run with changes to its manifests. It has `failed` if the manifests do not become ready, or if it breaks an
+ * expectation other than those that are broken anyway. It is `unknown` if the changes cannot be tried, or if waiting would have helped
+ * too.
+ */
 function replayWith(context: ReplayContext, changes: readonly ObjectChange[]): ReplayOutcome {
   const { check, inputs, options, broken, original } = context
   const { failure, facts = [], finalWorld } = broken

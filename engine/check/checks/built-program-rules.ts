@@ -13,7 +13,10 @@ import type { CheckFile } from './file/check-file.ts'
 
 const isRuleOf = (image: string, rule: ImageRule): boolean => withoutTagAndDigest(rule.match) === image
 
-/** Whether the rule applies to some tag of the image and says how the container runs, so that it hides the rules after it. */
+/**
+ * Whether the rule applies to some tag of the image, and says how the container runs. Only the first such rule is used, so it hides those
+ * after it.
+ */
 function hidesLaterRules(rule: ImageRule, image: string): boolean {
   const reference = parseImage(image)
   const rules = [isRuleOf(image, rule) ? { ...rule, match: image } : rule]
@@ -67,7 +70,10 @@ export function programsStatedByDockerfiles(
 const dockerfileFactLine = ({ image, file }: BuiltProgram): string =>
   `Taken from ${file}: ${image} never gets SIGTERM, because a shell stays PID 1. If that file does not build the image, state onSigterm in a rule under images.`
 
-/** A Dockerfile may have been matched only by the name of its folder, so the report says what was taken from it. */
+/**
+ * Adds a sentence to the report for each fact that was taken from a Dockerfile. The user should be able to check it, because the file may
+ * have been matched to the image only by the name of its folder.
+ */
 export function withDockerfileFacts(outcome: CheckOutcome, stated: readonly BuiltProgram[]): CheckOutcome {
   if (stated.length === 0 || outcome.runs === 0) return outcome
   const sentences = [outcome.triedPrograms ?? [], stated.map(dockerfileFactLine)].flat()

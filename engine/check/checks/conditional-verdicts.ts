@@ -1,14 +1,12 @@
 /**
- * Decides whether an expectation that has held also holds for realistic programs, and otherwise makes its verdict
- * `held only if`.
+ * Decides whether an expectation that has held also holds for realistic programs, and otherwise makes its verdict `held only if`.
  *
- * The search of a Check uses plain stand-ins, which start at once and call nothing. A release without a readiness probe
- * loses no request with those. `programs/` then repeats the runs with ordinary programs, and finds that it does if
- * `web` takes five seconds to start. This file puts that condition into the verdict's `onlyIf`, and adds a finding with
- * the failed run and its fix.
+ * The search of a Check uses plain stand-ins, which start at once and call nothing. A release without a readiness probe loses no request
+ * with those. `programs/` then repeats the runs with other behaviours that the images may have, each of which is called a fact. It finds
+ * that the release does lose requests if `web` takes five seconds to start. This file puts that condition into the verdict's `onlyIf`,
+ * and adds a finding with the failed run and its fix.
  *
- * It follows the whole search and stays on the calling thread, because only then is it known which expectations have
- * held.
+ * It runs after the whole search, and on the calling thread, because only then is it known which expectations have held.
  */
 
 import { checkBrokenRule } from '../findings/checks/check-broken.ts'
@@ -37,7 +35,8 @@ import { withWarnedVerdicts } from './warned-verdicts.ts'
 /** Explains the run as any other counterexample, and tries its fixes with the same programs. */
 function judgeFailedRun(searched: SearchedCheck, { facts, check, placed }: ProgramFailure, run: CheckRun): Verdicts {
   const { inputs, manifests, locate } = searched
-  // The trial of a fix installs the manifests again, which would lose the placement and so cure the run.
+  // If the failure needs a special placement of the Pods, no fix is tried. Its replay would install the manifests again, lose that
+  // placement, and pass for that reason alone.
   const options = placed ? { ...searched.options, skipsFixTrials: true } : searched.options
   return judgeSearch({
     check,
@@ -136,6 +135,10 @@ function withUndecidedRun(
   }
 }
 
+/**
+ * Repeats the runs with other programs, for the expectations that have held. Each may stay as it is, become `held only if`, or become
+ * `broken` if the failure turns out not to depend on the programs.
+ */
 function withConditionalVerdicts(
   outcome: CheckOutcome,
   searched: SearchedCheck,
@@ -157,7 +160,10 @@ function withConditionalVerdicts(
   return result
 }
 
-/** Calls `searchWithStandIns` with options that follow its first run, and then tries the other programs. */
+/**
+ * Calls `searchWithStandIns`, and records the versions that the steps of its first run release. It then makes a verdict conditional if it
+ * depends on the programs, on luck (`withLuckyRequests`), or on a mistake that a lint has warned of (`withWarnedVerdicts`).
+ */
 export function searchWithAllPrograms(
   searched: SearchedCheck,
   searchWithStandIns: (options: CheckOptions) => CheckOutcome,

@@ -10,7 +10,7 @@ import { join } from '../model/files/paths.ts'
 
 const ENDINGS = ['.yaml', '.yml', '.json']
 
-/** Not manifests, though they end like some. */
+/** The names that are skipped in a folder, because they hold no manifests, although their files end like manifests. */
 const PASSED_OVER = ['node_modules', 'kustomization.yaml', 'kustomization.yml', 'package.json', 'package-lock.json']
 
 export interface ManifestFile {

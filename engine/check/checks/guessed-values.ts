@@ -107,6 +107,7 @@ function checkerWithValues(result: CheckResult, options: CheckOptions, inputs: L
   }
 }
 
+/** Returns the values that kubefold had to guess for this Check, such as its namespace, each with its alternatives. */
 function variablesOfCheck(options: CheckOptions, inputs: LoadedInputs): readonly Variable[] {
   const { manifest, installNamespace, environment = DEFAULT_ENVIRONMENT } = options
   const installed: Installed = {
@@ -118,7 +119,8 @@ function variablesOfCheck(options: CheckOptions, inputs: LoadedInputs): readonly
 }
 
 /**
- * Adds a doubt to each error that does not occur with other values. If no error is left, `broken` becomes `undecided`.
+ * Adds a doubt to each error that does not occur with other values, which turns it into a warning. If no error is left, the verdict
+ * `broken` becomes `undecided`.
  */
 function withDoubtedErrors(result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult {
   const doubts = doubtsByOtherValues(
@@ -181,8 +183,8 @@ function withDoubtedWarnings(result: CheckResult, options: CheckOptions, inputs:
 }
 
 /**
- * Applies both tests to the result of a Check. Their runs are made on this thread, because other threads and shards
- * know nothing of them.
+ * Tests both the errors and the raised warnings of a Check with other values. Those runs are made on this thread, because other threads
+ * and shards know nothing of them.
  */
 export const withoutFailureByGuess = (result: CheckResult, options: CheckOptions, inputs: LoadedInputs): CheckResult =>
   withDoubtedWarnings(withDoubtedErrors(result, options, inputs), options, inputs)

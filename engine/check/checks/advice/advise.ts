@@ -3,20 +3,20 @@
  *
  * Suppose that requests fail when a node is drained, because `web` has one replica.
  *
- * 1. `leads.ts` turns that cause into leads, such as "give `web` a second replica, spread the Pods and add a budget".
+ * 1. `leads.ts` turns that cause into leads, which name the changes that are worth a replay, such as "give `web` a second replica, spread
+ *    the Pods and add a budget".
  * 2. The leads are combined into a few sets of changes, and the failed run is replayed with each set until one passes.
  * 3. Each change that the passing set does not need is dropped. What remains is the fix.
  * 4. If that fix only hides the cause behind more Pods, the search starts again without the changes that add Pods.
  *
- * If no set passes, the advice says which changes have failed, and which could not be tried. A change cannot be tried
- * if a step gets its object from a chart or a kustomization. Nor can advice about the program, its clients or the
- * nodes.
+ * If no set passes, the advice says which changes have failed, and which could not be tried. A change cannot be tried if a step gets its
+ * object from a chart or a kustomization. Nor can advice about the program, its clients or the nodes.
  *
- * What has failed is not suggested again in other words: once an edit of the cause has failed, the sentence with which
- * the cause describes its cure is withheld, except for its `furtherCure`.
+ * A cause also has a sentence that says how to cure it (`cure`). If the edit that this sentence describes has failed its replay, the
+ * sentence is not printed. Only the part of it that no edit carries out (`furtherCure`) is.
  *
- * A Check gets this advice even without `--find-fixes`. Only the failed run is repeated, so the user should run the
- * whole Check again after the edit.
+ * A Check gets this advice even without `--find-fixes`. Only the failed run is repeated, so the user should run the whole Check again
+ * after the edit.
  */
 
 import { distinctBy, unique } from '../../../std/lists.ts'
@@ -45,7 +45,10 @@ import type { ProgramCondition } from '../../model/runs/ordinary-program.ts'
 import type { RunCause } from '../../model/runs/run-cause.ts'
 import { type LeadRequest, leadsOf } from './leads.ts'
 
-/** `unknown`: the replay could not be made, or says nothing about the expectation. `untested`: the changes disable a step. */
+/**
+ * `unknown`: the replay could not be made, or says nothing about the expectation. `untested`: the changes have taken away the effect of a
+ * step, so a pass would show nothing (`fair-trial.ts`).
+ */
 export type ReplayOutcome =
   | {
       readonly type: 'passed'
@@ -53,6 +56,7 @@ export type ReplayOutcome =
       readonly stepFiles: readonly string[]
       /** Other expectations are still broken, as they were without the change. */
       readonly leavesOthers: boolean
+      /** Present if no request failed only by luck, so that a real server may still lose one. */
       readonly chance?: ChanceDependentVerdict
       /** Repeats the replay with other programs, and says what the pass depends on. */
       readonly programCondition?: () => ProgramCondition | undefined
@@ -70,16 +74,17 @@ export interface AdviceRequest extends LeadRequest {
 
 export interface Advised {
   readonly advice: ViolationAdvice
-  /** Those of `advice.passed`, or else of `advice.untried`. */
+  /** The remedies behind `advice.passed`, or else behind `advice.untried`, with their changes. */
   readonly remedies: CandidateSet
-  /** Those of `advice.failed`. */
+  /** The remedies behind `advice.failed`. */
   readonly failedRemedies?: CandidateSet
   /** The remedies of the catalogue to which the cause points. */
   readonly suggested: readonly RemedyName[]
 }
 
-/** The most sets that are tried besides the edits of the cause, and the most replays in all, with those that drop what a passing set does not need. */
+/** The most sets of changes that are tried, besides the edits that the cause itself proposes. */
 const MAX_SETS = 4
+/** After this many replays in all, no more are spent on dropping the changes that a passing set does not need. */
 const MAX_REPLAYS = 8
 
 const changesOf = (set: CandidateSet): readonly ObjectChange[] => set.flatMap(({ changes }) => changes)
@@ -102,7 +107,10 @@ function replaysOf({ replay }: AdviceRequest): Replays {
   }
 }
 
-/** Tries to do without each change in turn. The one that the cause points to most is first in the set, so it is dropped last. */
+/**
+ * Drops each change without which the replay still passes. The first change of the set is the one that the cause points to most, so it is
+ * tried last.
+ */
 function withoutUnneeded(passing: CandidateSet, targets: readonly Target[], replays: Replays): CandidateSet {
   let set = passing
   for (const candidate of [...passing.slice(1), ...passing.slice(0, 1)]) {
@@ -113,7 +121,7 @@ function withoutUnneeded(passing: CandidateSet, targets: readonly Target[], repl
   return set
 }
 
-/** Says why the catalogue withholds a second replica or a preStop hook that the lead calls for. */
+/** Returns the reasons why the catalogue of remedies does not offer the second replica or the preStop hook that the lead calls for. */
 function declinedOf(lead: Lead, targets: readonly Target[]): readonly string[] {
   const wanted: readonly string[] = [...(lead.remedies ?? []), ...(lead.adjustments ?? []).map(({ type }) => type)]
   if (!lead.workloads || !wanted.some((name) => name === 'replicas' || name === 'pre-stop-sleep')) return []
@@ -137,11 +145,15 @@ function advisedChangeOf(remedy: TypedRemedy): AdvisedChange {
   if (remedy.remedy === 'edit') return { summary, caveat: remedy.caveat }
   const advised = { workload, summary, caveat: caveatOf(remedy) }
   if (first?.type !== 'set' || typeof first.value !== 'number' || summary.includes(first.path.at(-1)!)) return advised
+  // The part of the path after its last list index, such as `readinessProbe.periodSeconds`.
   const inContainer = first.path.slice(first.path.findLastIndex((key) => /^\d+$/.test(key)) + 1)
   return { ...advised, field: `${inContainer.join('.')}: ${first.value}` }
 }
 
-/** The files that `--fix` would write. Undefined if it would leave the edit to the user. */
+/**
+ * Returns the files that `--fix` would write. Undefined if it would leave the edit to the user, because a remedy needs their decision, or
+ * because deploying it would itself do harm.
+ */
 function filesToEdit(
   remedies: CandidateSet,
   targets: readonly Target[],
@@ -157,13 +169,14 @@ function filesToEdit(
 }
 
 interface Search {
+  /** The workloads that a remedy could change. */
   readonly targets: readonly Target[]
   readonly leads: readonly Lead[]
   readonly sets: readonly CandidateSet[]
   readonly replays: Replays
 }
 
-/** If the main cause is that the Pods cannot serve their load, more of them remove it. */
+/** Whether the main cause is that the Pods cannot serve their load. More Pods are then a real cure, and hide nothing. */
 const lacksCapacity = ([main]: readonly Lead[]): boolean => (main?.adjustments ?? []).some((one) => 'pods' in one)
 
 /**
@@ -178,7 +191,7 @@ function causeHiddenBy(
   const { root, spread } = request.cause
   const scaling = passed.filter(({ remedy, changes }) => remedy !== 'edit' && changes.some(addsPods))
   if (scaling.length === 0 || (spread && lacksCapacity(leads))) return undefined
-  // If the run fails even with the blamed field corrected, it does lack Pods.
+  // The first set corrects the blamed field. If the run fails even with that, it really does lack Pods.
   const hasOwnCureFailed = !changesOf(sets[0]!).some(addsPods) && replays.outcomeOf(sets[0]!).type === 'failed'
   if (!lacksCapacity(leads) && !hasOwnCureFailed && hidesCause(changesOf(passed), root)) return root
   return scaling.map(({ workload }) => request.lastingFaultOf(workload)).find(Boolean)
@@ -210,7 +223,7 @@ function adviceFromPassingSet(passing: CandidateSet, request: AdviceRequest, sea
 
 /** The changes in the sets whose replay has failed, in the order of those sets. */
 function failedChangesOf({ sets, replays }: Search): CandidateSet {
-  // If the replay of an edit by itself violates nothing, a larger set has failed because of its other changes.
+  // An edit does not count as failed if its replay by itself violates nothing. The larger set has then failed for its other changes.
   const isUnrefuted = (one: TypedRemedy): boolean =>
     one.remedy === 'edit' && replays.outcomeOf([one]).type === 'unknown'
   return sets
@@ -228,7 +241,7 @@ function adviceWithoutPassingSet({ cause: { root } }: AdviceRequest, search: Sea
   const { targets, leads, sets, replays } = search
   const [mainLead = {}] = leads
   const failed = failedChangesOf(search)
-  // Remedies with the same slot change the same fields, and the strongest of them comes last.
+  // Remedies with the same `slot` change the same fields, so only the last of them is reported, which is the strongest.
   const failedRemedies = distinctBy(failed.toReversed(), ({ slot }) => slot).toReversed()
   const isUntried = (set: CandidateSet): boolean =>
     replays.outcomeOf(set).type === 'unknown' && failed.every(({ slot }) => slot !== set[0]!.slot)
@@ -260,7 +273,8 @@ export function advise(request: AdviceRequest): Advised {
   }))
   const leads = leadsOf(request, targets)
   const sets = candidateSetsOf(leads, targets).slice(0, MAX_SETS + leads.filter(({ edit }) => edit).length)
-  // A condition may offer a cheaper alternative to the field that it reads first.
+  // These two causes get no remedies of the catalogue, because a condition may offer a cheaper alternative to the field that it reads
+  // first.
   const suggested = ['wrong-field', 'replica-count'].includes(cause.root.type)
     ? []
     : (leads.find(({ remedies }) => remedies)?.remedies ?? [])

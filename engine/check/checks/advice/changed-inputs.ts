@@ -85,6 +85,7 @@ export function changedStep<One>(step: One, changes: readonly ObjectChange[]): O
   return run === written ? step : { ...step, run }
 }
 
+/** Matches the name of a file that belongs to a kustomization or a chart. */
 const BUILT_SOURCE = /^(?:kustomization(?:\.ya?ml)?|Chart\.yaml|.*\.tgz)$/i
 
 /**

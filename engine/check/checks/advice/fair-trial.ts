@@ -1,7 +1,11 @@
 /**
- * Decides whether the trial of a fix has tested it. A run that passes shows nothing if the fix has taken away the effect of a step, as
- * `replicas: 3` does to a step that scales to 3, or if the Pods happen to have left the node that a step drains. The advice of a Check,
- * the player, `--find-fixes` and `kubefold risks` all ask here.
+ * Decides whether the trial of a fix has tested it. A trial is a run of the Check with that fix applied.
+ *
+ * A trial that passes shows nothing if the fix has taken away the effect of a step, as `replicas: 3` does to a step that scales to 3. Nor
+ * does it if the Pods happen not to be on the node that a step drains. So a trial must have the same effects as the original run
+ * (`step-effects.ts`).
+ *
+ * The advice of a Check, the player, `--find-fixes` and `kubefold risks` all ask here.
  */
 
 import type { ObjectChange } from '../../model/applications/remedy.ts'
@@ -16,7 +20,7 @@ export interface TrialRun {
 
 export type TrialResult = { readonly type: TrialRun['type'] } | { readonly type: 'untested'; readonly lost: StepEffect }
 
-/** With three nodes, a Pod misses one of them under all of these seeds in one trial of a hundred. */
+/** With three nodes, the chance that none of this many seeds puts a Pod on the drained node is below one in a hundred. */
 const MAX_SEEDS = 12
 
 const isDisruption = ({ type }: StepEffect): boolean => type === 'disrupts'
@@ -54,7 +58,8 @@ export function requiredEffects(
     .map((workloads) => disruptions.filter(({ object }) => workloads.includes(object)))
     .find(({ length }) => length > 0)
   const writes = before.filter((one) => !isDisruption(one) && !changes.some((change) => isMeantToEnd(one, change)))
-  // If a step brings the mistake along with a release, the corrected object may be as it was. The release must still happen.
+  // Suppose that a step applies both a new release and a wrong ConfigMap. Once the fix has corrected that ConfigMap, the step may no
+  // longer change it, so that effect is not required. The release must still happen.
   const isDispensable = ({ type, object, step }: StepEffect): boolean =>
     type === 'changes' && corrected.includes(object) && writes.some((other) => other.step === step && startsPods(other))
   return [...writes.filter((one) => !isDispensable(one)), ...(ofSuspects ?? disruptions)]

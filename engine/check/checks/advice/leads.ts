@@ -96,8 +96,8 @@ function catalogueLeadFor(change: ObjectChange, targets: readonly Target[]): Lea
 }
 
 /**
- * One lead for each of the alternative lists of edits that the cause proposes. A list counts only if all of it can be
- * applied. An edit that changes nothing is left out.
+ * Returns one lead for each of the alternative fixes that the cause proposes. A fix is a list of edits, and counts only if all of them
+ * can be applied. An edit that changes nothing is left out.
  */
 function editLeads(request: LeadRequest, targets: readonly Target[]): readonly Lead[] {
   const { cause, manifests, settings } = request
@@ -150,10 +150,10 @@ export function leadsOf(request: LeadRequest, targets: readonly Target[]): reado
     ? spreadLeads({ stages: spread?.stages ?? [], causes: [root.outage] }, targets)
     : blamedFieldLeads(root, targets)
   const offered = [...editLeads(request, targets).slice(0, MAX_EDIT_SETS), ...treating]
-  // The first lead stands for the cause's own cure. If there is none, an empty lead takes that place, because the
-  // failure of a supporting lead would otherwise count against the cure.
+  // `advise.ts` takes the first lead for the cure that the cause describes, and withholds that cure if the lead fails. If the cause offers
+  // no lead, an empty one takes that place, so that the failure of a supporting lead does not count against the cure.
   const own = offered.length > 0 || spread ? offered : [{}]
-  // The condition reads that field, so no other one can help.
+  // The condition itself reads the blamed field, so a change of any other field cannot help.
   if (root.type === 'wrong-field') return own
   return [...own, ...(spread ? spreadLeads(spread, targets) : supportingLeads(root, treating, targets))]
 }

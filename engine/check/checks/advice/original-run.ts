@@ -1,8 +1,9 @@
 /**
- * Repeats a failed run without any fix, to learn two things that the trial of a fix is compared with.
+ * Repeats a failed run without any fix, to learn two things with which the trial of a fix is compared. That trial is the same run with
+ * the fix applied.
  *
- * The first is what the steps did, such as that a drain hit a Pod of `web`, because the trial must do the same
- * (`fair-trial.ts`). The second is which other expectations break too, because the fix is not to blame for those.
+ * The first is what the steps did, such as that a drain hit a Pod of `web`, because the trial must do the same (`fair-trial.ts`). The
+ * second is which other expectations break too, because the fix is not to blame for those.
  */
 
 import { lazy } from '../../../std/cache.ts'

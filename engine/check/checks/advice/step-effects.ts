@@ -19,7 +19,7 @@ import { workloadOfObject, workloadOfPod } from '../run/pod-workload.ts'
 export interface StepEffect {
   /** `disrupts`: a Pod of the workload, or its node, is hit. Only that depends on where the scheduler has put the Pods. */
   readonly type: 'disrupts' | 'scales up' | 'scales down' | 'rolls out' | 'changes' | 'creates' | 'deletes'
-  /** A title. What is created or deleted has only its kind, because its name may be generated. */
+  /** Such as `Deployment shop/web`. What is created or deleted has only its kind, because its name may be generated. */
   readonly object: string
   /** The number of the step, from 1. Absent for `disrupts`, because it does not matter which of several drains meets a Pod. */
   readonly step?: number
@@ -45,7 +45,7 @@ const disruptionsOf = (world: World, names: readonly string[]): readonly StepEff
  */
 function typesOfUpdate(before: KubeObject, after: KubeObject, atStart?: KubeObject): readonly StepEffect['type'][] {
   const hasNewTemplate = !jsonEquals(templateOf(before), templateOf(after))
-  // A script may roll back only if a rollout fails, which is just what a fix prevents.
+  // A rollback is no effect that a fix must keep. A script may roll back only if a rollout fails, which is just what a fix prevents.
   if (hasNewTemplate && jsonEquals(templateOf(after), templateOf(atStart))) return []
   const addedReplicas = Number(jsonAtPath(after, 'spec', 'replicas')) - Number(jsonAtPath(before, 'spec', 'replicas'))
   const types: StepEffect['type'][] = hasNewTemplate ? ['rolls out'] : []
@@ -76,6 +76,7 @@ const SPREADING_LOOKUP = /jsonpath=\S*\.topologySpreadConstraints/
  */
 const mayLoseItsEffect = ({ refusal, run }: CommandStep): boolean => refusal !== undefined || SPREADING_LOOKUP.test(run)
 
+/** Returns a listener for a run. It collects the effects of each fault, and of each write that the command of a step makes. */
 export function watchEffects(): EffectWatch {
   const effects = new Map<string, StepEffect>()
   const add = (effect: StepEffect): void => void effects.set(effectKey(effect), effect)

@@ -41,8 +41,8 @@ function customLookupOf(world: World, manifest: Manifest): Lookup {
 }
 
 /**
- * Returns references to those objects. If some are known not to be ready, only those are returned, because `ready` is
- * then false whatever the others are, and they need not be read.
+ * Returns references to the live objects that the manifests define. If some are known not to be ready, only those are returned, because
+ * `ready` is then false whatever the others are, and they need not be read.
  */
 export function appliedIn(world: World, manifests: readonly Manifest[]): readonly StoredObjectRef[] {
   const custom = manifests.filter((one) => isLasting(one) && !builtInKindOf(one))

@@ -16,6 +16,7 @@ export type MomentExpectation = Extract<Expectation, { readonly is: 'always' | '
 /** The functions of Checks that read only API objects. Any other is undecided until it is listed here. */
 const FUNCTIONS_OF_OBJECTS = ['ready', 'labelled', 'rolledOut', 'can', 'permissions', 'exactly', 'atMost']
 
+/** Names the first function in the condition that needs a simulation, such as `answers`. Undefined if there is none. */
 function functionGapOf({ source }: CelCondition): AuditGap | undefined {
   if (!('root' in source)) return undefined
   const needsSimulation = (call: Call): boolean =>
@@ -33,10 +34,11 @@ function followsStepsOrFaults({ steps, faults }: CheckFile, { appliesFrom }: Exp
 }
 
 /**
- * One moment can break `always` and `never`. It can fulfil `sometimes`, and an `eventually` that need not last.
+ * Returns the expectation if one moment can decide it, and otherwise the reason why it cannot.
  *
- * It cannot decide `stable`, `when`, `steady`, `converges` or `generate`. Nor can it decide an expectation that applies
- * after steps or faults, as `eventually` does in a Check that has any.
+ * One moment can break `always` and `never`. It can fulfil `sometimes`, and an `eventually` that need not last. It cannot decide
+ * `stable`, `when`, `steady`, `converges` or `generate`. Nor can it decide an expectation that applies after steps or faults, as
+ * `eventually` does in a Check that has any.
  */
 export function asMomentExpectation(
   check: CheckFile,

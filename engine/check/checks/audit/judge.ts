@@ -92,7 +92,7 @@ function judgeRightValue({ condition, world, seen, partial, masked }: Evaluated)
   if (unreadLists.length > 0) return { outcome: unreadOutcome(unreadLists), unread: [] }
   if (masked[0]) return { outcome: undecided(maskedGap(masked[0])), unread: [] }
 
-  // A reference is a name or a selector in the condition.
+  // A reference is a name or a selector in the condition. For each, this has whether it matches an object, and what that left unread.
   const readings = condition.references.map((reference) => ({
     reference,
     ...readPartially(world, (partly) => reference.matches({ ...seen, world: partly })),
@@ -117,7 +117,11 @@ function judgeRightValue({ condition, world, seen, partial, masked }: Evaluated)
   return { outcome: { verdict: 'held', remarks }, unread }
 }
 
-/** @param manifests Those that the variable `ready` covers. */
+/**
+ * Evaluates the condition and judges its value. The outcome is `undecided` at once if the evaluation needs an object that was not read,
+ * is too costly, or depends on a readiness that kubefold does not know.
+ * @param manifests Those that the variable `ready` covers.
+ */
 export function judgeAtMoment(expectation: MomentExpectation, world: World, manifests: readonly Manifest[]): Judgement {
   const { condition } = expectation
   const reading = readPartially(world, (partly) => {

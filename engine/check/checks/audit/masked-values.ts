@@ -70,6 +70,7 @@ function leafFieldsOf(value: JsonValue | undefined, field = ''): readonly string
   return isMap(value) ? Object.entries(value).flatMap(([key, inner]) => leafFieldsOf(inner, key)) : [field]
 }
 
+/** Returns the fields whose values the condition uses. A condition without a `root` is a partial object, and uses all that it names. */
 function usesOf({ source }: CelCondition): Uses {
   const uses: Uses = { values: new Set('root' in source ? [] : leafFieldsOf(source.fields)), searched: new Set() }
   if ('root' in source) addUses(uses, source.root, new Map(), true)
@@ -107,7 +108,7 @@ export interface MaskedRead {
   readonly field: string
 }
 
-/** Returns the first such value of each object that the condition reads. */
+/** For each object that the condition reads, returns the first masked or removed field that the condition may use. */
 export function maskedReadsOf(condition: CelCondition, snapshot: Snapshot): readonly MaskedRead[] {
   const { values, searched } = usesOf(condition)
   const isRead = (path: FieldPath): boolean =>

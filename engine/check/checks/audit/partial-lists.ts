@@ -13,6 +13,7 @@ import { groupBy } from '../../../std/group-by.ts'
 import { joinWords } from '../../../std/sentences.ts'
 import { joinNames } from '../../findings/wording.ts'
 
+/** What `readPartially` returns: either the `result`, or the lookup that it could not do without (`unread`). */
 export type PartialReading<Result> = {
   /** The resources whose list of the whole cluster was needed, and not read. */
   readonly partial: readonly ResourceName[]
@@ -46,7 +47,10 @@ export const lookupsOf = (reading: PartialReading<unknown>): readonly Lookup[] =
   ...('unread' in reading ? [reading.unread] : []),
 ]
 
-/** The namespaces in which all objects of a resource were read. The lists of a condition leave out kube-system, but `can` does not. */
+/**
+ * Returns the namespaces in which all objects of a resource were read. kube-system counts only for RoleBindings, because the lists of a
+ * condition leave that namespace out, but `can` does not.
+ */
 export const namespacesRead = (world: World, resource: ResourceName): readonly string[] =>
   Object.keys(storeOf(world).coverage!.answered)
     .filter((key) => key.startsWith(`${resource} `) && key.endsWith('/'))

@@ -28,6 +28,7 @@ export interface OpenList {
 function namespacesIn(node: Node, variable: string): Namespaces | undefined {
   const names = (node.kind === 'list' ? node.items : [node]).map(stringLiteral)
   if (names.every((name) => name !== undefined)) return names
+  // Matches `d.metadata.namespace`, and also `n.metadata.name`, with which a condition names the Namespace that it is judging.
   const owner = /^(\w+)\.metadata\.name(?:space)?$/.exec(celSource(node))?.[1]
   return owner !== undefined && owner !== variable ? 'of-item' : undefined
 }
@@ -83,7 +84,10 @@ function listsInFilters(list: Node): readonly OpenList[] {
   return list.kind === 'name' || isCallOf(list, 'objects') ? [] : listsIn(list)
 }
 
-/** The list of a comparison such as `pods.size() <= 3`, if the value `actual` means that it is too long. */
+/**
+ * For a comparison such as `pods.size() <= 3`, returns its list if the value `actual` means that the list is longer than the number. A
+ * further object cannot change that.
+ */
 function listWithSurplus({ name, args: [count, limit] }: Call, actual: boolean): Node | undefined {
   if (count?.kind !== 'call' || count.name !== 'size' || limit?.kind !== 'literal') return undefined
   const ofZero = limit.value === 0n ? [actual ? '_!=_' : '_==_'] : []

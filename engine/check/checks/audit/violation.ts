@@ -43,14 +43,14 @@ export const maskedGap = ({ object, field }: MaskedRead): AuditGap => ({
   field,
 })
 
-/** The partly read lists in which a further object could clear this violator. */
+/** Returns the partly read resources of which a further object could show that this object does not violate the condition after all. */
 function listsThatCouldClear(
   { condition: { source }, expected, partial }: Evaluated,
   object: KubeObject,
 ): readonly ResourceName[] {
   if (!('root' in source)) return []
   const consulted = consultedResources(source.root, expected)
-  // A further binding takes no permission away.
+  // If the violator is a binding that grants too much, unread RBAC objects do not matter, because none takes a permission away.
   const harmless = [
     ...resourcesListedIn(source.root),
     ...(object.kind.endsWith('RoleBinding') ? AUTHORIZATION_INPUTS : []),

@@ -1,4 +1,7 @@
-/** Says where a connection of `answers` or `reaches` ended, for the last line of a timeline. `../causes/` finds the setting behind that. */
+/**
+ * Says where a connection of `answers` or `reaches` ended, for the last line of a timeline. For example, it may have been sent to a Pod
+ * "which has shut down but is still an endpoint". `../causes/` finds the setting behind that.
+ */
 
 import { matchesSelector } from '../../../api/selector.ts'
 import type { Pod, Service } from '../../../api/types.generated.ts'
@@ -27,7 +30,10 @@ const storedPodsAt = (world: World, address: string): readonly Pod[] =>
 export const serviceOf = (world: World, destination: string, client: Pod | undefined): Service | undefined =>
   serviceNamed(world, client?.metadata.namespace ?? 'default', parseDestination(destination).host)?.service
 
-/** The Pod that has the address, or had it last. Of the Pods that share the address of their node, only one behind the Service counts. */
+/**
+ * Finds the Pod that has the address, or had it last. Several Pods with `hostNetwork` share the address of their node, so of those, only
+ * one behind the Service counts.
+ */
 export function serverAt(world: World, address: string, service: Service | undefined): Pod | undefined {
   const stored = storedPodsAt(world, address)
   // A node may still run a Pod that the API server no longer lists with this address.
@@ -70,6 +76,7 @@ function failedConnectionText(world: World, destination: string, failure: Failed
   return lacksPort ? 'the Service does not have this port' : 'the Service has no ready endpoint for this port'
 }
 
+/** Explains a connection that succeeds: which Pod it reaches, and why the NetworkPolicies allow it. */
 export function explainSuccess(
   world: World,
   destination: string,
@@ -86,6 +93,7 @@ export function explainSuccess(
   return { message: `${message}, and ${whyAllowed(connection)}` }
 }
 
+/** Explains the first connection that failed. If none failed, it says that the destination accepts them, or that there is no client. */
 export function explainTraffic(
   world: World,
   destination: string,

@@ -1,4 +1,8 @@
-/** Keeps credentials out of the values that an explanation quotes. A CEL value does not say which field it came from. */
+/**
+ * Keeps credentials out of the values that an explanation quotes. Suppose that a condition compares the value of the variable
+ * `DB_PASSWORD`, and that its explanation would print that value. A CEL value does not say which field it came from, so the value is
+ * compared with the credentials in the cluster, and is replaced with `***` if it is one.
+ */
 import { listObjects, type Store } from '../../../etcd/store.ts'
 import { lazy, memoizeByString } from '../../../std/cache.ts'
 import { isList, isMap, type JsonObject, type JsonValue } from '../../../std/json-value.ts'
@@ -11,9 +15,11 @@ import { MASK } from '../../model/objects/secrets.ts'
 
 export type Mask = (text: string) => string
 
+/** All strings in some objects, by where they stand. */
 interface Texts {
-  /** Those in a field such as the `value` of an environment variable. */
+  /** Free text, which may be anything that a user or a program wrote, such as the `value` of an environment variable. */
   readonly free: Set<string>
+  /** All other strings, such as names, and the keys of all maps. They are safe to show. */
   readonly others: Set<string>
 }
 
@@ -28,8 +34,11 @@ function addTexts(texts: Texts, value: JsonValue | undefined, isFree: boolean): 
 }
 
 /**
- * Of a real cluster, most Secrets are not read, so any free text may be a copy of one. This masks such a text, its parts, and its copies in a
- * longer text, unless a name or another field has the same text.
+ * Returns a mask for all free text in the objects of a real cluster. Most of its Secrets are not read, so any such text may be a copy of
+ * one. It masks the text itself, any part of it, and its copies in a longer text.
+ *
+ * A text stays visible if it also occurs in a name or another safe field, or if it is too common to be a secret (`isConstant`), such as
+ * `true` or `ClusterIP`.
  */
 function freeTextMask(objects: readonly JsonObject[]): Mask {
   const texts: Texts = { free: new Set(), others: new Set() }
@@ -50,6 +59,7 @@ function maskOfStore(store: Store): Mask {
   const credentials = new Set(objects.flatMap(credentialsIn))
   const maskCopies = copyReplacer(credentials, asWholeValue)
   const maskKnown: Mask = (text) => (credentials.has(text) ? MASK : maskCopies(text))
+  // Only a store that was read from a real cluster or a dump has `coverage`. In a simulated cluster, all Secrets are known.
   if (!store.coverage) return maskKnown
   const maskFreeText = freeTextMask(objects)
   return (text) => maskKnown(maskFreeText(text))

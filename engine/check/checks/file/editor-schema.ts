@@ -1,8 +1,12 @@
 /**
- * The JSON Schema of a Check file, for editors. It adds to the zod schema what the reader decides afterwards, from the reader's own tables.
+ * Builds the JSON Schema of a Check file, for editors. It starts from the zod schema, and adds the rules that kubefold otherwise checks
+ * after parsing, such as that an expectation with `when` needs `then`. It takes them from the same tables as that code.
  *
- * Left out: conditions, scripts, names that refer to other fields, and limits on parsed values, such as the longest duration.
- * The manifests beside a Check in the same file are not validated either (see `MANIFEST`).
+ * A `Rule` is a piece of JSON Schema. A form is one of the alternative shapes of a mapping, such as a step with `run` or one with `wait`.
+ * To offer a field means that an editor suggests it.
+ *
+ * The schema does not validate conditions, scripts, names that refer to other fields, or limits on parsed values, such as the longest
+ * duration. The manifests beside a Check in the same file are not validated either (see `MANIFEST`).
  */
 import { defaultTargetOf, FAULT_ALIASES, FAULT_KINDS, type FaultKind } from '../../../search/faults/catalogue.ts'
 import { DURATION_UNITS } from '../../../std/duration.ts'
@@ -55,6 +59,7 @@ function expectationRules(schema: JsonSchema): readonly Rule[] {
 
 function faultRules(schema: JsonSchema, path: Path): readonly Rule[] {
   const targets = spellingsOf(path, 'target')
+  // A target is taken for a selector if it has `=` or `(`, as in `app=web` or `app in (web)`.
   const selector = { type: 'string', pattern: '[=(]' }
   const hasSelector = { patternProperties: { [`^(${targets.join('|')})$`]: selector } }
   function rulesOf(fault: FaultKind): readonly Rule[] {
@@ -95,7 +100,7 @@ function stepRules(schema: JsonSchema, path: Path): readonly Rule[] {
   ]
 }
 
-/** `expect` is required, unless a step gets a verdict. */
+/** Requires `expect`, unless a step is itself an expectation: one with `refused`, or a `wait` without `mayFail`. */
 function specRules(): readonly Rule[] {
   const wait = { ...requires('wait'), not: fieldIsOneOf('mayFail', [true]) }
   const steps = { type: 'array', contains: { type: 'object', anyOf: [requires('refused'), wait] } }
@@ -138,13 +143,13 @@ const MAPPINGS: Readonly<Record<string, Mapping>> = {
   'spec.vary': { rules: varyRules, common: ['from', 'to', 'step'] },
 }
 
-/** Only 0 needs no unit. */
+/** Requires a string that matches the pattern, or the number 0, which needs no unit. */
 const withUnit = (pattern: string): Rule => ({
   if: { type: 'number', minimum: 0, maximum: 0 },
   else: { type: 'string', pattern },
 })
 
-/** The syntax of scalars, by their title or their path. */
+/** The syntax of scalars, such as `1m30s` for a duration and `500Mi` for a quantity. The key is the `title` of a schema, or its path. */
 const SCALARS: Readonly<Record<string, Rule>> = {
   duration: withUnit(`^\\+?(0|((\\d+(\\.\\d*)?|\\.\\d+)(${DURATION_UNITS.join('|')}))+)$`),
   rate: withUnit(RATE.source),
@@ -170,7 +175,7 @@ function mappingSchema(schema: JsonSchema, path: Path): Rule {
   }
 }
 
-/** `path` has no list indexes. */
+/** Adds the rules of this file to a schema and to everything in it. `path` has no list indexes, as in `spec.steps.wait`. */
 function refined(schema: JsonSchema, path: Path): Rule {
   const { items, anyOf, additionalProperties, title } = schema
   const syntax = getOwn(SCALARS, title ?? path.join('.'))
@@ -193,7 +198,10 @@ const fieldMatches = (name: string, pattern: string): Rule => ({
   patternProperties: { [`^${name}$`]: { type: 'string', pattern } },
 })
 
-/** Another project may have a kind `Check` too, but then its API group has a domain. */
+/**
+ * Matches a document that is a Kubernetes manifest, and no Check. Another project may have a kind `Check` too, but then its API group has
+ * a domain.
+ */
 const MANIFEST: Rule = {
   ...requires('apiVersion', 'kind'),
   not: fieldMatches('apiVersion', '^kubefold'),

@@ -27,14 +27,16 @@ export interface Ban {
   readonly isAboutConnections: boolean
 }
 
+/** The functions that ask whether a permission or a connection exists. */
 const QUESTIONS = ['can', 'reaches']
+/** The operators and functions that ask whether a value is there, or fits a pattern. */
 const MATCHES = ['@in', 'startsWith', 'endsWith', 'contains', 'matches', 'hasValue', 'orValue']
 
 /** Whether the expression reads nothing from the cluster. */
 const isConstant = (node: Node): boolean =>
   freeNames(node).length === 0 && !allNodes(node).some((one) => isCallOf(one, ...QUESTIONS, 'objects', 'atMost'))
 
-/** Any comparison of a size or of an order, except that with zero. */
+/** Whether the node compares a size, or compares with `<` or `>`. A test of whether a list is empty is no limit. */
 const isLimit = (node: Node): boolean =>
   node.kind === 'call' &&
   (isCallOf(node, '_<_', '_<=_', '_>_', '_>=_') || node.args.some((operand) => isCallOf(operand, 'size'))) &&
@@ -42,8 +44,8 @@ const isLimit = (node: Node): boolean =>
   !countRequiredZero(node, false)
 
 /**
- * Whether no object could violate all of these terms at once, as in `a == 'x' && a == 'y'`, where `||` was meant, or in
- * `a && !a`.
+ * Whether no object could violate all of these operands of an `&&` or `||` at once. Examples are `a == 'x' && a == 'y'`, where `||` was
+ * meant, and `a && !a`.
  */
 function contradictEachOther(terms: readonly Node[], expected: boolean): boolean {
   const subjectsOf = (operator: string): readonly string[] =>
@@ -76,6 +78,7 @@ function forbidsByTerms(call: Call, expected: boolean): boolean {
   return terms.some(forbids) && !terms.some(isConstant) && !contradictEachOther(terms, expected)
 }
 
+/** Whether a call or an operator is a ban: a list that must be empty, a value that is ruled out, or a question that must be false. */
 function forbidsByCall(call: Call, expected: boolean): boolean {
   const empty = listRequiredEmpty(call, expected)
   if (empty?.kind === 'walk' && empty.name === 'filter') return forbidsSomething(empty.steps[0]!, false)
@@ -83,7 +86,7 @@ function forbidsByCall(call: Call, expected: boolean): boolean {
   if (isCallOf(call, '!_')) return forbidsSomething(call.args[0]!, !expected)
   if (isCallOf(call, '_&&_', '_||_')) return forbidsByTerms(call, expected)
   if (isCallOf(call, '_==_', '_!=_')) return forbidsValue(call, expected)
-  // A list of permissions that the mutant with cluster-admin does not exceed is too loose.
+  // `atMost` on permissions is no ban. One mutant grants cluster-admin, and a list that even this does not exceed is too loose.
   if (isCallOf(call, 'atMost')) return expected && !isCallOf(call.target, 'permissions')
   return !expected && isCallOf(call, ...QUESTIONS, ...MATCHES)
 }

@@ -26,7 +26,7 @@ function slipsThrough(edit: Edit, { words }: Ban): boolean {
   const { path, value } = edit
   // A port, like a name, identifies something, and is no amount.
   if (typeof value !== 'string') return typeof value !== 'object' && !/port$/i.test(String(path.at(-1)))
-  // An image without a tag ends in its name, which the ban may use to pick the Pods.
+  // An image without a tag does not count. It ends in its name, which the ban may mention only to pick the Pods.
   if (path.at(-1) === 'image' && !/:[^/]*$/.test(value)) return false
   const ending = value.split(/\W/).at(-1)!
   return words.flatMap((word) => word.split(/\W/)).some((word) => closestName(word, [ending]) !== undefined)
@@ -50,7 +50,12 @@ function breaksWithoutPolicies(ban: AnyExpectation, parted: PartedCheck, candida
   return trial.broken.includes(expectationKey(ban))
 }
 
-/** @param deployed The mutants that were installed. None of them has broken the expectation. */
+/**
+ * Whether the expectation is excused. It must be a ban under `always` or `never`. A ban on connections must break once all
+ * NetworkPolicies are removed. For any other ban, no mutant that weakens the manifests may have made a change that it should have
+ * noticed.
+ * @param deployed The mutants that were installed. None of them has broken the expectation.
+ */
 export function isOutOfReach(
   expectation: AnyExpectation,
   parted: PartedCheck,
@@ -62,7 +67,7 @@ export function isOutOfReach(
   if (!ban) return false
   if (ban.isAboutConnections) return breaksWithoutPolicies(expectation, parted, deployed)
   const { steps, faults, traffic } = parted.check
-  // No status changes in a Check in which nothing happens.
+  // A ban on a status is not excused if the Check has no steps, faults or traffic, because nothing then puts it to the test.
   if (condition.readsStatus && steps.length === 0 && !faults && !traffic) return false
   const weakenings = deployed.filter(({ mutation }) => !mutation.isBreaking)
   return !weakenings.some(({ mutation }) => mutation.edits.some((edit) => slipsThrough(edit, ban)))

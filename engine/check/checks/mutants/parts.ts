@@ -40,7 +40,10 @@ function withoutOuterBrackets(text: string): string {
   return isEnclosed ? withoutOuterBrackets(text.slice(endOf(first), last.at)) : text.slice(first.at, endOf(last))
 }
 
-/** The value whose presence a term tests, as in `has(a.b)`, `'b' in a`, `a.?b.hasValue()`, `a.size() > 0` or `a.size() == 1`. */
+/**
+ * If this operand of an `&&` or `||` tests whether a value is present, returns the text of that value. Such tests are `has(a.b)`,
+ * `'b' in a`, `a.?b.hasValue()`, `a.size() > 0` and `a.size() == 1`.
+ */
 function valueGuardedBy(term: Node, expected: boolean): string | undefined {
   if (term.kind === 'has') return expected ? `${celSource(term.operand)}.${term.name}` : undefined
   if (term.kind !== 'call') return undefined
@@ -58,6 +61,7 @@ function valueGuardedBy(term: Node, expected: boolean): string | undefined {
  * `c.image`. Such a guard need not catch a mistake of its own.
  */
 function withoutGuards(terms: readonly string[], expected: boolean): readonly string[] {
+  // Gives `a.?b` and `a['b']` the same spelling as `a.b`.
   const normalized = (source: string): string => source.replaceAll('.?', '.').replace(/\['(\w+)'\]/g, '.$1')
   const nodes = terms.map((term) => parse(term) as Node)
   const reads = nodes.map((node) => {

@@ -1,6 +1,9 @@
 /**
- * Turns the calls that the manifests name into facts that a Check can try, such as that `web` calls `db:5432` for each request. Each Pod
- * makes the calls of its own template, so a fact says which of the versions that the steps release make it.
+ * Turns the calls that the manifests name into facts that a Check can try. A fact is an assumption about a program. For example, if `web`
+ * has the variable `DB_HOST=db:5432`, the fact is that it calls `db:5432` for each request.
+ *
+ * A step may release a version of `web` with another address. Each Pod makes the calls of its own template, so a fact also says which
+ * versions make the call. A `Member` is one container of a workload.
  */
 import { configureImages } from '../../../cluster/configure-images.ts'
 import { isOutsideName, isPrivateName, serviceNamed } from '../../../cluster/traffic/routes/host-names.ts'
@@ -183,7 +186,9 @@ export function callFactsOf(source: ProgramSource, programs: readonly Program[])
   }))
 }
 
-/** The same calls, as the probes of servers may make them. */
+/**
+ * Returns the calls that a server may also make to answer its probes: those of a container whose probes request a path, or name the host.
+ */
 export const probeCallFactsOf = (source: ProgramSource, servers: readonly Program[]): readonly CallFact[] =>
   callsOf(source, servers)
     .filter(({ probePaths, probedHost }) => probePaths.length > 0 || probedHost !== undefined)

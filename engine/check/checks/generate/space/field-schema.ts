@@ -1,4 +1,7 @@
-/** Paths into the schema of a kind, which name the fields that a generator of objects varies. */
+/**
+ * Names the fields that `generate` can vary in the objects of a kind, such as `spec.containers[].image`. Each is a path into the schema
+ * of that kind, together with the schema at its end.
+ */
 import { type FieldSchema, isUntyped } from '../../../../conditions/schema/field-schema.ts'
 
 /** The step of a path that stands for an item of a list. */

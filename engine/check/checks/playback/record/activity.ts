@@ -34,7 +34,7 @@ const involvementOf = ({ role, name }: Actor, { kind, key }: Subject): Involveme
   label: key.replace(/^default\//, ''),
 })
 
-/** The markers of a run already tell what its steps and faults do. */
+/** Leaves out the acts of users and clients, because the markers on the timeline already tell what the steps and faults do. */
 const isPartOfKubernetes = ({ role }: Actor): boolean => role !== 'user' && role !== 'client'
 
 /** Everything that `waitsOf` reads. While these stay the same, the waits need not be computed again. */
@@ -46,7 +46,7 @@ const inputsOfWaits = (world: World): readonly unknown[] => [
   world.faults,
 ]
 
-/** The labels of the workloads and ReplicaSets that own the Pods. */
+/** Returns the names of the workloads and ReplicaSets that own the Pods. A `revision` such as `web 7d4b9` gives `web` and `web-7d4b9`. */
 const ownersIn = ({ pods }: RunFrames): ReadonlySet<string> =>
   new Set(
     pods.flatMap(({ changes }) => {

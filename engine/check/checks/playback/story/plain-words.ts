@@ -10,7 +10,7 @@ import { conditionsOf, type Expectation } from '../../file/check-file.ts'
 /** Splits an English or Chinese text into sentences. A full stop within code or within a number ends none. */
 const sentencesOf = (text: string): readonly string[] => text.match(/(?:`[^`]*`|.)+?(?:\. |。|$)/gs) ?? []
 
-/** About two lines under a title. */
+/** In characters. That is about two lines under the heading of the player. */
 const MAX_CAUSE_LENGTH = 150
 
 /** The first sentence of a long cause. Undefined if it is short already. */

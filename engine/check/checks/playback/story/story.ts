@@ -82,8 +82,8 @@ function startMoment({ start, workloads, writes }: Past, breach?: Breach): Story
 }
 
 /**
- * Says how close a run that held came to failing: how many ready Pods the first disrupted workload had at its worst
- * moment.
+ * Says how close a run that held came to failing: how many ready Pods the first disrupted workload had at its worst moment. Undefined if
+ * no workload was disrupted, if it is a Job or a CronJob, or if it never came back.
  */
 function marginSentence({ writes, actions, workloads, world }: Past): Sentence | undefined {
   const stopped = writes.find(
@@ -176,6 +176,7 @@ function violationMoment(
   return { type: 'violation', world, sentence, subjects }
 }
 
+/** Tells a run with a violation: its moments, its cause, a short form of a long cause, and the cure that the cause suggests. */
 function brokenStory(watch: PastWatch, outcome: RunOutcome): Story {
   const run = explainRun(watch, outcome)
   const { past, breach, cause } = run

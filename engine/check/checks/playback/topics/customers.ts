@@ -50,7 +50,7 @@ export const answerTopic =
     const source = testSourceOf(destination, undefined)
     const route = describeRoute(snapshot, testGraphOf(world, source), source, serviceOf(world, destination, undefined))
     const failure = failureWords(probe, world)
-    // Only a whole URL can be masked, so its path is never shown alone.
+    // A URL with a path is shown whole, and one without is left out. A secret in a path can be masked only as part of a whole URL.
     const address = /^https?:\/\/[^/]*\/./.test(destination) ? untranslated(destination) : undefined
     const ifAnswered = wanted ? 'good' : wrongStatus
     const ifFailed = wanted ? 'bad' : 'idle'

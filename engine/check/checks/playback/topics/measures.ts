@@ -10,7 +10,7 @@ import { say } from '../../causes/words/sentences.ts'
 import { untranslated } from '../properties/phrases.ts'
 import { partIdFor, type Topic } from './topic.ts'
 
-/** A number without a threshold has to settle, so its last few values are shown. */
+/** A number without a threshold, as in `steady`, has to settle. So its box shows this many of its latest values. */
 const SHOWN_VALUES = 5
 
 const CHINESE_BOUNDS = {

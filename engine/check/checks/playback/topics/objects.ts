@@ -45,6 +45,7 @@ function fieldWords(world: World, object: KubeObject, field: FieldPath): Sentenc
   const name = shortFieldText(field)
   const setting = settingText(world, object, field)
   if (!setting) return say(`${name} is not set`, `未设置${name}`)
+  // Drops `status.` or `status.containerStatuses[0].` from the start. Below, a text that ends in a bracket is a list or a map.
   const short = setting.replace(/^status\.(\w+Statuses\[\d+\]\.)?/, '')
   const fits = setting !== name && (short.length <= MAX_NESTED_LENGTH || !/[\]}]$/.test(short))
   return fits ? untranslated(short) : say(`see its field ${name}`, `见${name}字段`)

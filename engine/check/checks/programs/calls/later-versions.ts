@@ -60,8 +60,9 @@ const manifestOf = (object: object, place: Place): Manifest => ({
 })
 
 /**
- * Calls are inferred for a whole application at once, so this returns groups in which each workload has at most one version.
- * @param workloads The titles of those whose calls matter.
+ * Returns the templates that `afterSteps` has and `initial` does not. Calls are inferred for a whole application at once, so they come in
+ * groups, in each of which a workload has at most one version.
+ * @param workloads Those whose calls matter, such as `Deployment shop/web`.
  * @param place Stands for the place of the versions, which no file has.
  */
 export function laterVersionsOf(

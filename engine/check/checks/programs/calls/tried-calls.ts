@@ -1,7 +1,8 @@
 /**
- * Chooses the named calls that a Check tries. A call that a NetworkPolicy or a wrong port blocks is among them, because every request
- * fails if the program does make it. A call that would fail only in the simulation, such as one to a Service whose Pods are not in the
- * files, is not.
+ * Chooses which calls a Check tries, among those whose addresses the containers have in their configuration, such as `DB_HOST=db:5432`.
+ *
+ * A call that a NetworkPolicy or a wrong port blocks is tried, because every request fails if the program does make it. A call that would
+ * fail only in the simulation, such as one to a Service whose Pods are not in the files, is not.
  */
 
 import type { Service } from '../../../../api/types.generated.ts'
@@ -64,7 +65,8 @@ function callsForRequests(application: Application, named: readonly NamedCall[])
 }
 
 /**
- * The calls of Jobs and init containers to the Services of the cluster.
+ * Returns the calls of Jobs and init containers that are tried. They go to a Service of the cluster that has a ready Pod, or that the
+ * manifests show to be wrong, because it lacks the port or has no replicas.
  * @param all The calls of every container.
  */
 function callsOfTasks(
@@ -78,8 +80,8 @@ function callsOfTasks(
     const { from, host, callees, bulkSource, isDenied = false } = call
     const service = serviceNamed(world, from.namespace, host)
     if (!service || mayBeAllowedElsewhere(application, call)) return []
-    // Workloads that share a ConfigMap of addresses do not all wait for each other. A callee that itself calls nothing, though, is
-    // probably a database, for which they may wait.
+    // `bulkSource` means that the container loads a whole ConfigMap or Secret, and may not use this address. Workloads that share one do
+    // not all wait for each other. A callee that itself calls nothing, though, is probably a database, for which they may wait.
     if (bulkSource && !isDenied && callees.some(({ workload }) => callers.has(workload))) return []
     const isMisdirected = namesMissingPort(application, call) || isScaledToZero(application, service.service)
     const isServed = callees.length > 0 && readyEndpoints(world, service).length > 0
@@ -89,7 +91,11 @@ function callsOfTasks(
   })
 }
 
-/** @param initMembers See `initMembersOf`. */
+/**
+ * Infers the calls of each container whose image rule does not state them. Calls that only send telemetry are left out, because nothing
+ * waits for them. A `Member` is one container of a workload.
+ * @param initMembers The init containers that run to completion (`initMembersOf`).
+ */
 export function inferredCallsOf(application: Application, initMembers: readonly Member[]): InferredCalls {
   const finishes = (member: Member): boolean =>
     initMembers.includes(member) || (isBatchWorkload(member.owner) && member.spec.restartPolicy !== 'Always')
