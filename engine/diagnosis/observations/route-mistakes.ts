@@ -20,7 +20,7 @@ import {
   unreadAnnotationsOf,
 } from '../../links/ingress/annotations.ts'
 import { exclusiveRoutesOf, tlsHostsOf, unmatchedTlsHosts } from '../../links/ingress/hosts.ts'
-import { pathsLostInRewrite, pathsOf, patternsOf, REWRITE_TARGET, usesRegexFor } from '../../links/ingress/paths.ts'
+import { pathsLostInRewrite, patternsOf, REWRITE_TARGET, usesRegexFor } from '../../links/ingress/paths.ts'
 import { podsLackingPort } from '../../links/pod-ports.ts'
 import { destinationsOf } from '../applications/destinations.ts'
 import { programOf } from '../applications/program.ts'
@@ -49,7 +49,9 @@ const mistakeAt = (field: readonly string[], mistake: SettingMistake, written: s
 })
 
 const ofAnnotation = (mistake: AnnotationMistake): Link =>
-  mistakeAt(pathOfMistake(mistake), mistake.type, mistake.key, mistake.meant)
+  mistake.pathToRemove
+    ? mistakeAt(pathOfMistake(mistake), 'ignored-rewrite-to-root', mistake.key, mistake.pathToRemove)
+    : mistakeAt(pathOfMistake(mistake), mistake.type, mistake.key, mistake.meant)
 
 /**
  * The mistakes that are particular to ingress-nginx: an annotation that it ignores or cannot parse, a path that is written as a regular
@@ -60,12 +62,8 @@ function nginxMistakes(ingress: Ingress, all: readonly Ingress[]): readonly Link
   const literal = patternsOf(ingress).filter(({ host }) => !all.some((other) => usesRegexFor(other, host)))
   const lost = pathsLostInRewrite(ingress)?.paths ?? []
   const target = nginxAnnotation(ingress, 'rewrite-target')
-  const hasSubpath = pathsOf(ingress).some(({ path }) => path !== '/')
-  // An ignored annotation may be harmless. An ignored `rewrite-target` is not, if a path needs it and no other annotation sets it.
   return [
-    ...annotations
-      .filter(({ isHarmless, meant }) => !isHarmless || (meant === REWRITE_TARGET && !target && hasSubpath))
-      .map(ofAnnotation),
+    ...annotations.filter(({ isHarmless }) => !isHarmless).map(ofAnnotation),
     ...literal.map(({ path }) => mistakeAt(['spec', 'rules'], 'pattern-without-regex', path)),
     ...lost.map(({ path }) =>
       mistakeAt(['metadata', 'annotations', REWRITE_TARGET], 'rewrite-loses-path', path, target),

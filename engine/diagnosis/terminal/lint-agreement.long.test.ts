@@ -40,6 +40,7 @@ const rewriting = (key, path = '/app(/|$)(.*)') => [ingress(path, { [key]: '/$2'
 test.each([
   ['pattern-without-regex', [ingress('/.*')]],
   ['wrong-annotation-prefix', rewriting('ingress.kubernetes.io/rewrite-target')],
+  ['ignored-rewrite-to-root', [ingress('/app', { 'ingress.kubernetes.io/rewrite-target': '/' })]],
   ['unknown-annotation', rewriting(`${NGINX}rewrite-taget`)],
   ['rewrite-loses-path', rewriting(`${NGINX}rewrite-target`, '/app')],
   ['invalid-annotation', [ingress('/', { [`${NGINX}proxy-body-size`]: '8MB' })]],

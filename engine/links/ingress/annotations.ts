@@ -21,6 +21,11 @@ export interface AnnotationMistake {
   readonly meant?: string | undefined
   /** Correcting it would change nothing, or would do harm. */
   readonly isHarmless?: boolean
+  /**
+   * The path, such as "/api", that an ignored `rewrite-target` of "/" was meant to remove from requests. To correct only the annotation's key
+   * would do harm, because ingress-nginx would then rewrite every request under that path to "/".
+   */
+  readonly pathToRemove?: string
 }
 
 export const pathOfMistake = ({ type, key }: AnnotationMistake): readonly string[] => [
@@ -58,6 +63,17 @@ function intendedName(name: string): string | undefined {
 
 const ON_BY_DEFAULT = ['ssl-redirect', 'enable-access-log', 'enable-global-auth', 'cors-allow-credentials']
 
+/** The plain segments with which a path begins: "/api/v1" of "/api/v1/(.*)". The path "/" has none. */
+const LEADING_SEGMENTS = /^(?:\/\w+(?:[.-]\w+)*)+/
+
+/** Judges an ignored annotation that was meant as `rewrite-target: /`. It is harmless if no path of the Ingress has anything to remove. */
+function ignoredRewriteToRoot({ spec }: Ingress): Pick<AnnotationMistake, 'isHarmless' | 'pathToRemove'> {
+  const [pathToRemove] = (spec?.rules ?? [])
+    .flatMap((rule) => rule?.http?.paths ?? [])
+    .flatMap((entry) => LEADING_SEGMENTS.exec(entry?.path ?? '')?.[0] ?? [])
+  return pathToRemove ? { pathToRemove } : { isHarmless: true }
+}
+
 /** An unknown name that resembles none may belong to an older version or to a fork. */
 function unknownName(ingress: Ingress, name: string, value: string): AnnotationMistake {
   const meant = intendedName(name)
@@ -68,6 +84,7 @@ function unknownName(ingress: Ingress, name: string, value: string): AnnotationM
     key: ANNOTATION_PREFIX + name,
     meant: meant && ANNOTATION_PREFIX + meant,
     isHarmless,
+    ...(!isHarmless && meant === 'rewrite-target' && value === '/' && ignoredRewriteToRoot(ingress)),
   }
 }
 
@@ -83,24 +100,19 @@ function isWrongPrefix(prefix: string, name: string, isNginxClass: boolean): boo
   return prefix !== ANNOTATION_PREFIX && (isRearranged || isMisspelling(prefix, ANNOTATION_PREFIX))
 }
 
-/**
- * Whether the `rewrite-target` "/" is there to remove a path such as "/shop", which the backend does not expect. If the Ingress also has
- * the path "/", then that target would change nothing, or would send every request for the whole site to "/".
- */
-function needsPathRemoved({ spec }: Ingress): boolean {
-  const paths = (spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? [])
-  return paths.length > 0 && paths.every(({ path }) => /^\/\w/.test(path ?? ''))
-}
-
 const wrongPrefixes = (ingress: Ingress, isNginxClass: boolean): readonly AnnotationMistake[] =>
   annotationKeysOf(ingress).flatMap((key) => {
     const name = key.slice(key.indexOf('/') + 1)
     const prefix = key.slice(0, -name.length)
     const isLost = NAMES.includes(name) && nginxAnnotation(ingress, name) === undefined
     if (!isLost || !isWrongPrefix(prefix, name, isNginxClass)) return []
-    const isHarmless =
-      name === 'rewrite-target' && ingress.metadata.annotations?.[key] === '/' && !needsPathRemoved(ingress)
-    return { type: 'wrong-annotation-prefix', key, meant: ANNOTATION_PREFIX + name, isHarmless }
+    const isToRoot = name === 'rewrite-target' && ingress.metadata.annotations?.[key] === '/'
+    return {
+      type: 'wrong-annotation-prefix',
+      key,
+      meant: ANNOTATION_PREFIX + name,
+      ...(isToRoot && ignoredRewriteToRoot(ingress)),
+    }
   })
 
 function missingPartners(ingress: Ingress): readonly AnnotationMistake[] {

@@ -8,6 +8,7 @@ import type { MisuseText } from '../../text/cause-text.ts'
 export type SettingMistake =
   | AnnotationMistake['type']
   | CommandMistake
+  | 'ignored-rewrite-to-root'
   | 'pattern-without-regex'
   | 'rewrite-loses-path'
   | 'duplicate-route'
@@ -33,6 +34,16 @@ export const SETTING_MISTAKES: Readonly<Record<SettingMistake, MistakeText>> = {
       `Did you mean ${other}?`,
     ],
     'zh-cn': [`${it} 的注解 ${written} 前缀不对，ingress-nginx 不会读取它。`, `你是不是想写 ${other}？`],
+  }),
+  'ignored-rewrite-to-root': ({ it, written, other }) => ({
+    en: [
+      `ingress-nginx does not read the annotation ${written} of ${it}, so requests reach the backend with ${other} still in their path.`,
+      `If the backend serves ${other} itself, remove the annotation. Otherwise, set \`nginx.ingress.kubernetes.io/rewrite-target\` to \`/$2\`, and write each path like \`/api(/|$)(.*)\`, with \`pathType: ImplementationSpecific\`.`,
+    ],
+    'zh-cn': [
+      `ingress-nginx 不会读取 ${it} 的注解 ${written}，所以请求到达后端时，路径中仍带有 ${other}。`,
+      `如果后端本身就处理 ${other} 下的请求，请删除该注解。否则，请把 \`nginx.ingress.kubernetes.io/rewrite-target\` 设为 \`/$2\`，把每个路径写成 \`/api(/|$)(.*)\` 的形式，并设置 \`pathType: ImplementationSpecific\`。`,
+    ],
   }),
   'annotation-without-partner': ({ it, written, other }) => ({
     en: [`The annotation ${written} of ${it} does not work without ${other}.`, 'Set both, or neither.'],

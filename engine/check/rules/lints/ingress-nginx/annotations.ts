@@ -20,7 +20,7 @@ import { hasNginxClass, isServedByNginx } from './controller.ts'
 const FAILS_CLOSED = { why: 'ingress-nginx answers every request with 503.' }
 
 function problemOf(mistake: AnnotationMistake): LintProblem {
-  const { type, key, meant, isHarmless = false } = mistake
+  const { type, key, meant, isHarmless = false, pathToRemove } = mistake
   const path = pathOfMistake(mistake)
   if (type === 'annotation-as-label')
     return {
@@ -41,6 +41,12 @@ function problemOf(mistake: AnnotationMistake): LintProblem {
     type === 'unknown-annotation'
       ? `ingress-nginx has no annotation ${key}`
       : `ingress-nginx does not read the annotation ${key}, because of its prefix`
+  if (pathToRemove)
+    return {
+      message,
+      path,
+      fix: `If the backend serves ${pathToRemove} itself, remove the annotation. Otherwise, set ${meant} to /$2, and write each path like ${pathToRemove}(/|$)(.*), with pathType ImplementationSpecific.`,
+    }
   return { message, path, fix: isHarmless ? 'Remove the annotation.' : `Did you mean ${meant}?`, isAdvice: isHarmless }
 }
 

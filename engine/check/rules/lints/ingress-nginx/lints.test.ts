@@ -115,7 +115,8 @@ test.each([
 })
 
 test.each([
-  [{ 'rewrite-traget': '/' }, 'Did you mean rewrite-target?'],
+  [{ 'rewrite-traget': '/shop' }, 'Did you mean rewrite-target?'],
+  [{ 'rewrite-traget': '/' }, 'Remove the annotation.'],
   [{ 'cors-enable': 'true', 'cors-max-age': '1' }, 'Did you mean enable-cors?'],
   [{ 'secure-backends': 'true' }, 'Did you mean backend-protocol?'],
   [{ 'enable-websocket': 'true' }, 'Remove the annotation.'],
@@ -138,9 +139,16 @@ test.each([
   expect(linesOf('ignored-ingress-annotation', nginx(settings)).at(-1)).toBe(fix)
 })
 
-test('ignored-ingress-annotation asks for the right prefix if the rewrite has a path to remove', () => {
-  const rewriting = nginx({ 'ingress.kubernetes.io/rewrite-target': '/' }, '/shop')
-  expect(linesOf('ignored-ingress-annotation', rewriting).at(-1)).toBe('Did you mean rewrite-target?')
+test.each([
+  ['ingress.kubernetes.io/rewrite-target', '/api'],
+  ['ingress.kubernetes.io/rewrite-target', '/api/(.*)'],
+  ['rewrite-traget', '/api'],
+])('ignored-ingress-annotation does not turn %s into a rewrite that loses the path %s', (key, path) => {
+  expect(linesOf('ignored-ingress-annotation', nginx({ [key]: '/' }, path)).at(-1)).toBe(
+    'If the backend serves /api itself, remove the annotation. Otherwise, set rewrite-target to /$2, and write each path like /api(/|$)(.*), with pathType ImplementationSpecific.',
+  )
+  const corrected = nginx({ 'rewrite-target': '/$2' }, '/api(/|$)(.*)')
+  for (const name of ['rewrite-loses-path', 'unusable-regex-path']) expect(linesOf(name, corrected)).toEqual([])
 })
 
 test('ignored-ingress-annotation reports a label', () => {
