@@ -1,10 +1,10 @@
-/** Explains the status 403 of a web server whose directory lies in a volume that has no index file. */
+/** Explains the status 403 of a web server whose directory is hidden by a volume that has no index file. */
 
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import type { Link } from '../model/chain.ts'
 import { containerField, logShows, type Program, podSpecShows, recentLog, runningPrograms } from './program.ts'
-import { mountedVolumes, volumeAt } from './settings.ts'
+import { mountedVolumes } from './settings.ts'
 
 const FORBIDDEN_INDEX = /directory index of "(.*?)" is forbidden/
 
@@ -13,10 +13,14 @@ const FORBIDDEN_INDEX = /directory index of "(.*?)" is forbidden/
  * them apart.
  */
 function linkFor(program: Program, requested: string): Link | undefined {
-  const logged = recentLog(program).map((line) => FORBIDDEN_INDEX.exec(line))
-  const [words, directory] = logged.find((match) => match?.[1]?.endsWith(requested)) ?? []
-  const mounted = directory && volumeAt(mountedVolumes(program), directory.replace(/\/$/, ''))
-  if (!words || !directory || !mounted) return undefined
+  // Only the root of a mount counts. A subdirectory such as img/ usually has no index file, and the mount is not to blame for that.
+  const [found] = recentLog(program).flatMap((line) => {
+    const [words, directory] = FORBIDDEN_INDEX.exec(line) ?? []
+    const mounted = mountedVolumes(program).find(({ path }) => `${path}/` === directory)
+    return words && mounted && directory?.endsWith(requested) ? [{ words, directory, mounted }] : []
+  })
+  if (!found) return undefined
+  const { words, directory, mounted } = found
   const { name: volume, mountPath } = mounted.mount
   return {
     cause: { type: 'app-volume-lacks-index', container: program.container.name, directory, volume, mountPath },

@@ -5,6 +5,7 @@
 
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
+import { isDaemonPod } from '../../cluster/evict-pods.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
@@ -14,8 +15,11 @@ import type { Link } from '../model/chain.ts'
 import { describeShows } from '../model/evidence.ts'
 import { referenceTo } from '../model/subject.ts'
 
-const claimsOf = ({ spec }: Pod): readonly string[] =>
-  (spec.volumes ?? []).flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
+/** The claims whose files a Pod may expect to share. A DaemonSet means to use the directory of each node, as a log collector does. */
+const sharedClaimsOf = (pod: Pod): readonly string[] =>
+  isDaemonPod(pod)
+    ? []
+    : (pod.spec.volumes ?? []).flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
 
 function splitClaimLink(world: World, namespace: string | undefined, claim: string): Link | undefined {
   const store = storeOf(world)
@@ -23,7 +27,9 @@ function splitClaimLink(world: World, namespace: string | undefined, claim: stri
   const volume = volumeName ? getObject(store, 'persistentvolumes', volumeName) : undefined
   const path = volume && unpinnedHostPathOf(volume)
   if (!volume || !path) return undefined
-  const users = listObjects(store, 'pods', namespace).filter((pod) => isPodActive(pod) && claimsOf(pod).includes(claim))
+  const users = listObjects(store, 'pods', namespace).filter(
+    (pod) => isPodActive(pod) && sharedClaimsOf(pod).includes(claim),
+  )
   const nodes = unique(users.flatMap(({ spec }) => spec.nodeName ?? []))
   if (nodes.length < 2) return undefined
   const object = referenceTo('persistentvolumes', volume)
@@ -41,6 +47,6 @@ function splitClaimLink(world: World, namespace: string | undefined, claim: stri
  */
 export function splitClaims(world: World, stored: KubeObject, pods: readonly Pod[]): readonly Link[] {
   const { name, namespace } = stored.metadata
-  const claims = stored.kind === 'PersistentVolumeClaim' ? [name] : unique(pods.flatMap(claimsOf))
+  const claims = stored.kind === 'PersistentVolumeClaim' ? [name] : unique(pods.flatMap(sharedClaimsOf))
   return claims.flatMap((claim) => splitClaimLink(world, namespace, claim) ?? [])
 }

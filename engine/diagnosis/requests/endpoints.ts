@@ -15,10 +15,10 @@ import { allPodsMatching, selectedPods } from '../lookup/selected-pods.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { explainedBy, followObject, withDistinctRoots } from '../model/chain.ts'
 import { getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
-import { workloadReference } from '../model/pod-owner.ts'
+import { topWorkloadOf, workloadReference } from '../model/pod-owner.ts'
 import { type ObjectReference, referenceTo } from '../model/subject.ts'
 import { only, orElse, unknownIn, yamlShows } from './chains.ts'
-import { labelNearMiss, writtenLabels } from './label-near-miss.ts'
+import { labelNearMiss, withLabelsAsMeant, writtenLabels } from './label-near-miss.ts'
 import { activePods, labelsShown, labelsText, podReference, workloadsIn } from './pods.ts'
 
 export const serviceReference = (service: Service): ObjectReference => referenceTo('services', service)
@@ -107,6 +107,17 @@ function endedPodChains(inquiry: Inquiry, { metadata, spec }: Service): readonly
   return orElse(explainedBy(ended, followObject(inquiry, object)), () => only(ended))
 }
 
+/**
+ * Whether the selector was evidently meant for a running Pod, which has a variant of each of its labels, or whose workload has the Service's
+ * name. A Pod that only shares one label with the selector, as another tier of the application does, is not enough.
+ */
+function missesRunningPod(world: World, { metadata, spec }: Service): boolean {
+  const selector = spec.selector ?? {}
+  const pod = labelNearMiss(selector, activePods(world, metadata.namespace), metadata.name)?.pod
+  if (!pod) return false
+  return withLabelsAsMeant(selector, pod) !== undefined || topWorkloadOf(world, pod).metadata.name === metadata.name
+}
+
 interface Template {
   readonly metadata?: { readonly labels?: Labels }
 }
@@ -163,11 +174,14 @@ export function whyNoEndpoints(inquiry: Inquiry, service: Service): readonly Cha
   const pods = selectedPods(world, service)
   const backends =
     pods.length > 0 ? oneOfEachWorkload(pods).map(podReference) : meantWorkloads(world, service).map(workloadReference)
-  if (backends.length === 0)
+  if (backends.length === 0) {
+    // A Pod that has ended, such as a migration, may have the right labels by chance while those of the server are misspelt.
+    const ended = missesRunningPod(world, service) ? [] : endedPodChains(inquiry, service)
     return explainedBy(
       symptom,
-      orElse(endedPodChains(inquiry, service), () => only(selectorLink(world, service))),
+      orElse(ended, () => only(selectorLink(world, service))),
     )
+  }
   return explainedBy(symptom, withDistinctRoots(backends.flatMap((backend) => followObject(inquiry, backend))))
 }
 

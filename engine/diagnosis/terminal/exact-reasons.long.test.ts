@@ -1,7 +1,7 @@
 /** Failures that resemble a commoner one, or no failure at all. Each is tested beside its look-alike. */
 import { expect, test } from 'vitest'
 import { claim, pod, usingClaim, volume } from '../../../tests/diagnosis/faulty-cluster.ts'
-import { answerTo, clusterAfter, rootsAfter, script, service } from '../../../tests/diagnosis/reports.ts'
+import { answerTo, clusterAfter, rootsAfter, script, service, workload } from '../../../tests/diagnosis/reports.ts'
 
 test.each([
   ['true', 'service-pods-ended'],
@@ -77,4 +77,42 @@ test.each([
   )
   const remove = 'kubectl exec web -- rm -f /usr/share/nginx/html/index.html'
   expect(rootsAfter([server, service(), 30, remove, 'kubectl exec box -- wget -qO- web'])[0]).toBe(root)
+})
+
+test('a subdirectory without an index file is not blamed on the mount', () => {
+  const root = '/usr/share/nginx/html'
+  const server = pod(
+    'web',
+    { volumes: [{ name: 'site', emptyDir: {} }] },
+    { volumeMounts: [{ name: 'site', mountPath: root }] },
+  )
+  const fill = `kubectl exec web -- sh -c 'echo hello > ${root}/index.html; mkdir ${root}/img'`
+  const steps = [server, service(), 30, fill, 'kubectl exec box -- wget -qO- web/img/']
+  expect(answerTo(clusterAfter(steps), 'why')).toContain('403')
+  expect(rootsAfter(steps)[0]).toBe('http-error-status')
+})
+
+test.each([
+  ['web', 'webb', 'service-selector-mismatch'],
+  ['shop', 'webb', 'service-selector-mismatch'],
+  ['web-client', 'client', 'service-pods-ended'],
+])('a Service selects only an ended Pod, and Deployment %s has the label app=%s', (name, app, root) => {
+  const labels = { app }
+  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod('web').spec } }
+  const migrate = 'kubectl run migrate --image=busybox:1.36 --labels=app=web --restart=Never -- true'
+  expect(rootsAfter([{ ...workload({}, {}, spec), metadata: { name } }, migrate, service(), 30])).toEqual([root])
+})
+
+test('a DaemonSet means to read the hostPath of each node', () => {
+  const mounts = { volumeMounts: [{ name: 'data', mountPath: '/logs' }] }
+  const collector = workload(mounts, usingClaim('data'), {}, 'DaemonSet')
+  const it = clusterAfter([
+    volume('disk', { hostPath: { path: '/var/log' } }),
+    claim('data', { storageClassName: 'manual' }),
+    collector,
+    40,
+  ])
+  expect(it.get('daemonset', 'web').status.numberReady).toBeGreaterThan(1)
+  for (const question of ['why', 'why daemonset/web', 'why pvc/data'])
+    expect(answerTo(it, question)).not.toContain('do not share their files')
 })
