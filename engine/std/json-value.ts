@@ -78,6 +78,13 @@ export function jsonMapAt(value: unknown, ...path: readonly (string | number)[])
 export const jsonKeysAt = (value: unknown, ...path: readonly (string | number)[]): readonly string[] =>
   Object.keys(jsonMapAt(value, ...path))
 
+/** Each value inside `value` that is neither a map nor a list, with the key that holds it. `key` is that of `value` itself. */
+export function scalarsIn(value: JsonValue | undefined, key: string): readonly (readonly [string, JsonValue])[] {
+  if (isList(value)) return value.flatMap((item) => scalarsIn(item, key))
+  if (isMap(value)) return Object.entries(value).flatMap(([innerKey, inner]) => scalarsIn(inner, innerKey))
+  return value === undefined ? [] : [[key, value]]
+}
+
 /** Sets the value at a path, creating missing objects. */
 export function withJsonAtPath(
   value: JsonValue | undefined,

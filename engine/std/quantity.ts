@@ -169,6 +169,10 @@ export function addQuantities(a: Quantity, b: Quantity): Quantity {
   return quantity(left + right, exponent, isZeroQuantity(a) ? b.format : a.format)
 }
 
+/** @param count A whole number. */
+export const multiplyQuantity = ({ amount, exponent, format }: Quantity, count: number): Quantity =>
+  quantity(BigInt(amount) * BigInt(count), exponent, format)
+
 export function subtractQuantities(a: Quantity, b: Quantity): Quantity {
   const [left, right, exponent] = alignExponents(a, b)
   return quantity(left - right, exponent, isZeroQuantity(a) ? b.format : a.format)

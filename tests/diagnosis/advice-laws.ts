@@ -24,7 +24,7 @@ import { proposalsFor } from '../../engine/diagnosis/remedies/proposals.ts'
 import { faultKey } from '../../engine/diagnosis/remedies/symptoms.ts'
 import { answerOf } from '../../engine/diagnosis/text/answer.ts'
 import { clusterFrom } from '../../engine/index.ts'
-import { jsonAtPath } from '../../engine/std/json-value.ts'
+import { jsonAtPath, scalarsIn } from '../../engine/std/json-value.ts'
 import { faultsIn } from './faults.ts'
 
 const editsOf = (proposal: Proposal): readonly SetField[] => proposal.filter((step) => step.type === 'set')
@@ -40,7 +40,12 @@ function changesNothing(world: World, { target, path, value }: SetField): boolea
 const isWhole = (field: SetField['path']): boolean =>
   field.at(-1) === 'spec' || /^(initC|c)ontainers$/.test(String(field.findLast((step) => typeof step === 'string')))
 
-/** The chain points at the field or at a part of it, or the words of the answer have both the object and the name of the field. */
+/**
+ * Whether the answer tells the user about the field that an edit sets, as the second law demands. There are two ways to do so:
+ *
+ * - A link of the chain points at that field, at a part of it, or at a field that contains it and is less than a whole Pod spec or container.
+ * - The answer mentions the edited object, and its sentences have the name of the field, such as `runAsUser`.
+ */
 function isNamed(chain: Chain, { target, path }: SetField): boolean {
   const links = chain.filter(({ object }) => isSameObject(object, target))
   const liesOnPath = (field: SetField['path']): boolean =>
@@ -76,7 +81,10 @@ function breachesByTrials(world: World, chain: Chain): readonly string[] {
   const failed = attempts.filter(({ trial }) => trial.verdict === 'failed')
   const isAdvised = ({ proposal, trial }: Attempt): boolean => {
     if (suggestion === undefined) return trial.commands.every(({ line }) => printed.includes(line))
-    return editsOf(proposal).every(({ value }) => suggestion.includes(`\`${value}\``))
+    // A sentence names a value alone, as in `80`, or after its key, as in `maxSurge: 0`.
+    return editsOf(proposal)
+      .flatMap(({ path, value }) => scalarsIn(value, String(path.at(-1))))
+      .every(([key, value]) => suggestion.includes(`\`${value}\``) || suggestion.includes(`\`${key}: ${value}\``))
   }
   const hasWorked = (attempt: Attempt): boolean =>
     attempt.trial.verdict === 'failed'

@@ -4,22 +4,35 @@ import { containersOf } from '../../api/pod-template.ts'
 import type { Deployment, Pod, PodSpec } from '../../api/types.generated.ts'
 import { POD_SECURITY_ENFORCE_LABEL } from '../../api/well-known-names.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
+import { type Deployment as DefaultedDeployment, maxSurge } from '../../controllers/deployment/deployment.ts'
 import { ifRead } from '../../etcd/coverage.ts'
 import { getObject, lenientStore, listObjects, type Store } from '../../etcd/store.ts'
+import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { usageOf } from '../../kinds/core/resourcequota/usage.ts'
 import { lazyTable, memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
 import { getOwn } from '../../std/own.ts'
-import { addQuantities, compareQuantities, parseQuantity, type Quantity, quantityOf } from '../../std/quantity.ts'
+import {
+  addQuantities,
+  compareQuantities,
+  multiplyQuantity,
+  parseQuantity,
+  type Quantity,
+  quantityOf,
+} from '../../std/quantity.ts'
 import { similarName } from '../../std/similar-name.ts'
 import type { LimitViolation, QuotaExcess } from '../causes/refusals/admission.ts'
+import { isOfOldRevision } from '../history/disruption.ts'
+import { containersWithoutUser } from '../lookup/container-users.ts'
 import { awaitsPodLink, endingPods, replacedPods } from '../lookup/leaving-pods.ts'
 import { nearMissOf } from '../lookup/near-miss.ts'
+import { lenientWorld } from '../lookup/observed.ts'
 import type { Chain, Inquiry, Link } from '../model/chain.ts'
 import { describeShows, getShows, inNamespace, kubectlShows } from '../model/evidence.ts'
 import { topWorkloadOf } from '../model/pod-owner.ts'
 import { type ObjectReference, type RefusalSubject, referenceTo } from '../model/subject.ts'
+import { podsOf } from '../readiness/readiness.ts'
 import type { Refusal } from './messages.ts'
 import { namespaceOfRefusal, podSpecPlace, storedObject } from './sender.ts'
 import { configuredWebhooks, missingBackendChain } from './webhooks.ts'
@@ -43,6 +56,11 @@ export function podSecurityLink(
   const label = Object.keys(labels).find(
     (key) => key.startsWith('pod-security.kubernetes.io/') && labels[key] === level,
   )
+  const place = podSpecPlace(world, subject.from)
+  const specPath = place.field ?? []
+  const workload = place.object && storedObject(store, place.object)
+  const spec = jsonAtPath(workload, ...specPath) as unknown as PodSpec | undefined
+  const lacksUser = spec !== undefined && containersWithoutUser(spec, specPath).length > 0
   return {
     cause: {
       type: 'pod-security-violation',
@@ -51,8 +69,9 @@ export function podSecurityLink(
       checks,
       remedies,
       isWarning: isWarning && enforced !== level,
+      ...(lacksUser && { lacksUser }),
     },
-    ...podSpecPlace(world, subject.from),
+    ...place,
     evidence: label ? [getShows(namespaceReference(namespace), ['--show-labels'], `${label}=${level}`)] : [],
   }
 }
@@ -75,12 +94,14 @@ function resourcesPlace(
   return found && names.length === 1 ? { ...place, field: [...found.path, 'resources'] } : place
 }
 
-function isOverLimit(excess: QuotaExcess, freed: readonly Quantity[] = []): boolean {
+/** Whether `count` objects like the refused one would exceed the quota, after the amounts in `freed` have been given back. */
+function isOverLimit(excess: QuotaExcess, freed: readonly Quantity[] = [], count = 1): boolean {
   const requested = parseQuantity(excess.requested)
   const used = parseQuantity(excess.used)
   const limit = parseQuantity(excess.limit)
   if (!requested || !used || !limit) return false
-  return compareQuantities(addQuantities(used, requested), freed.reduce(addQuantities, limit)) > 0
+  const needed = addQuantities(used, multiplyQuantity(requested, count))
+  return compareQuantities(needed, freed.reduce(addQuantities, limit)) > 0
 }
 
 /** What some Pods use of a quota, with one of the Pods. */
@@ -119,13 +140,36 @@ function freedQuotaLink(world: World, { from }: RefusalSubject, excesses: readon
   return first && fitsLater ? awaitsPodLink(from, first.holder, 'quota') : undefined
 }
 
-/** Whether the sender belongs to a Deployment with several replicas, some of which still have an earlier template. */
-function isFromRollout(world: World, { from }: RefusalSubject): boolean {
+/**
+ * Whether the quota has room for the new Pods of a Deployment if each takes the place of an old Pod. The next Pod must fit once one old Pod
+ * is gone, and all that are still missing must fit once every old Pod is gone.
+ */
+export function fitsInPlaceOfOldPods(strict: World, deployment: Deployment, excesses: readonly QuotaExcess[]): boolean {
+  const world = lenientWorld(strict)
+  const old = podsOf(world, deployment).filter((pod) => !isPodTerminal(pod) && isOfOldRevision(storeOf(world), pod))
+  const fits = (newPodCount: number, removed: readonly Pod[]): boolean => {
+    const shares = sharesOf(world, removed)
+    return excesses.every((excess) => {
+      const freed = shares.get(excess.resource)?.amount
+      return freed !== undefined && !isOverLimit(excess, [freed], newPodCount)
+    })
+  }
+  const missing = (deployment.spec.replicas ?? 1) - (deployment.status?.updatedReplicas ?? 0)
+  return fits(1, old.slice(0, 1)) && fits(missing, old)
+}
+
+/**
+ * Whether `maxSurge: 0` would get the refused Pod past the quota. The Pod must be an extra one of a rolling update, and the Deployment must
+ * have several replicas, so that it can do without one for a while.
+ */
+function canRollWithoutSurge(world: World, { from }: RefusalSubject, excesses: readonly QuotaExcess[]): boolean {
   const sender = from && storedObject(lenientStore(storeOf(world)), from)
   const workload = sender && topWorkloadOf(world, sender)
   if (workload?.kind !== 'Deployment') return false
-  const { spec, status } = workload as Deployment
-  return (spec.replicas ?? 1) > 1 && (status?.updatedReplicas ?? 0) < (status?.replicas ?? 0)
+  const deployment = workload as Deployment
+  const { replicas = 1, strategy } = deployment.spec
+  const hasSurge = strategy?.type === 'RollingUpdate' && maxSurge(deployment as DefaultedDeployment) > 0
+  return replicas > 1 && hasSurge && fitsInPlaceOfOldPods(world, deployment, excesses)
 }
 
 export function quotaLink(
@@ -168,7 +212,7 @@ export function quotaLink(
         type: 'quota-exceeded',
         quota: refusal.quota,
         excesses,
-        ...(isFromRollout(world, subject) && { isRollout: true }),
+        ...(canRollWithoutSurge(world, subject, excesses) && { isRollout: true }),
       },
       object,
       field: ['spec', 'hard', first.resource],

@@ -35,3 +35,14 @@ test.each([
   ['a longer timeout that may work', TIMEOUT, [attempt(5, 'failed'), attempt(30, 'undecided')], 'undecided'],
   ['no trial', TIMEOUT, [], 'undecided'],
 ])('%s', (_, chain, attempts, verdict) => expect(conclusionOf(chain, attempts).verdict).toBe(verdict))
+
+test.each([
+  [{ maxSurge: 0, maxUnavailable: 1 }, 'failed'],
+  [{ maxSurge: 0, maxUnavailable: 2 }, 'undecided'],
+])('the failed edit %j is compared with the suggestion value by value', (value, verdict) => {
+  const chain: Chain = [
+    { cause: { type: 'quota-exceeded', quota: 'cpu', excesses: [], isRollout: true }, evidence: [] },
+  ]
+  const proposal = [{ type: 'set', target: object, path: ['spec', 'strategy', 'rollingUpdate'], value }] as const
+  expect(conclusionOf(chain, [{ proposal, trial: { verdict: 'failed', commands: [] } }]).verdict).toBe(verdict)
+})

@@ -5,6 +5,7 @@
  * such as "Use the name `app-config`". That is withheld too if a trial has made that very change and failed.
  */
 
+import { type JsonValue, scalarsIn } from '../../std/json-value.ts'
 import { definitionOf } from '../causes/lookup.ts'
 import { type Chain, rootOf } from '../model/chain.ts'
 import { code } from '../text/cause-text.ts'
@@ -14,16 +15,24 @@ import type { Proposal } from './proposal.ts'
 import type { Trial } from './trial.ts'
 
 /**
+ * Whether the sentence `fix` has this value as code, either alone, as in `80`, or after its key, as in `maxSurge: 0`. Only a string or a
+ * number can be a guess, so any other value, such as `true`, counts as named.
+ */
+function isNamed(fix: string, [key, value]: readonly [string, JsonValue]): boolean {
+  if (typeof value !== 'string' && typeof value !== 'number') return true
+  return fix.includes(code(value)) || fix.includes(code(`${key}: ${value}`))
+}
+
+/**
  * Whether the proposal does what the written suggestion says, which means that the sentence names each value that the proposal sets. A
  * value that it does not name was a guess, and another value may work.
  */
 function isSuggested(chain: Chain, proposal: Proposal): boolean {
   const { fix } = wordingOf(rootOf(chain), 'en')
-  const isNamed = (value: unknown): boolean =>
-    typeof value === 'string' || typeof value === 'number'
-      ? Boolean(fix?.includes(code(value)))
-      : typeof value !== 'object'
-  return fix === undefined || proposal.every((step) => step.type !== 'set' || isNamed(step.value))
+  const values = proposal.flatMap((step) =>
+    step.type === 'set' ? scalarsIn(step.value, String(step.path.at(-1))) : [],
+  )
+  return fix === undefined || values.every((value) => isNamed(fix, value))
 }
 
 /**

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { breachesOfAdviceLaws } from '../../../tests/diagnosis/advice-laws.ts'
 import { pod } from '../../../tests/diagnosis/faulty-cluster.ts'
 import { cluster } from '../../index.ts'
 import { commandFor } from './commands.ts'
@@ -149,4 +150,39 @@ test('a trial of a Helm hook leaves the suggestion', () => {
     'helm install app ./app --timeout 30s',
   )
   expect(fixIn(it)).toMatch(/(?:Suggestion \(not tried\)|Fix): .*securityContext/)
+})
+
+test.each([
+  ['400m', undefined, false],
+  ['400m', { maxSurge: 0, maxUnavailable: 1 }, false],
+  ['150m', undefined, false],
+  ['120m', undefined, true],
+])(
+  'under a quota of 250m, two Pods of %s with the strategy %j can replace the old ones: %s',
+  (cpu, rollingUpdate, fits) => {
+    const web = deployment(2, { resources: { requests: { cpu: '100m' } } })
+    const it = clusterWith(
+      'kubectl create quota cpu --hard=requests.cpu=250m',
+      { ...web, spec: { ...web.spec, strategy: { rollingUpdate } } },
+      `kubectl set resources deploy/web --requests=cpu=${cpu}`,
+    )
+    const out = it.run('why deploy/web --fix').out.replace(/\s+/g, ' ')
+    expect(out).toContain('ResourceQuota `cpu` has no room')
+    expect(/maxSurge|maxUnavailable/.test(out)).toBe(fits)
+    expect(out).toMatch(fits ? /kubectl patch .*maxSurge/ : /raise `spec.hard`/)
+    expect(breachesOfAdviceLaws(it.world())).toEqual([])
+  },
+)
+
+test.each([
+  ['container', { runAsNonRoot: true }, {}],
+  ['Pod', {}, { securityContext: { runAsNonRoot: true } }],
+])('a Pod Security fix supplies a user if the %s already has runAsNonRoot', (_, context, spec) => {
+  const securityContext = { ...context, allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } }
+  const it = clusterWith(
+    'kubectl label ns default pod-security.kubernetes.io/enforce=restricted',
+    deployment(1, { image: 'busybox:1.36', command: ['sleep', '3600'], securityContext }, spec),
+  )
+  expect(answerIn(it).commands).toEqual([expect.stringMatching(/seccompProfile.*runAsUser|runAsUser.*seccompProfile/)])
+  expect(breachesOfAdviceLaws(it.world())).toEqual([])
 })

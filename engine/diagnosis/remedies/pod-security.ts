@@ -2,7 +2,9 @@
 
 import { containersOf, type FieldPath } from '../../api/pod-template.ts'
 import type { PodSpec } from '../../api/types.generated.ts'
+import { distinctBy } from '../../std/lists.ts'
 import { getOwn } from '../../std/own.ts'
+import { containersWithoutUser } from '../lookup/container-users.ts'
 import { fieldValue, type Problem, type Proposal, setFields } from './proposal.ts'
 
 /** A path and its new value. The value `undefined` removes the field. */
@@ -99,5 +101,10 @@ export function passPodSecurityChecks(problem: Problem, violation: Violation, us
     (name, index) =>
       getOwn(CORRECTIONS, name)?.({ problem, level, detail: remedies[index] ?? '', specPath, contexts, user }) ?? [],
   )
-  return setFields(problem, ...fields)
+  if (fields.length === 0 || user === undefined) return setFields(problem, ...fields)
+  // A container that already has `runAsNonRoot` passes that check, but needs a user as much as one that gets it now.
+  const users = containersWithoutUser(spec, specPath).map(
+    (path): Field => [[...path, 'securityContext', 'runAsUser'], user],
+  )
+  return setFields(problem, ...distinctBy([...fields, ...users], ([path]) => path.join('.')))
 }

@@ -169,7 +169,7 @@ export function deploymentChains(inquiry: Inquiry, deployment: Deployment): read
     desired: spec?.replicas ?? 1,
     isRollingOut,
   })
-  return [...chains, ...surgeChains(deployment, chains)]
+  return [...chains, ...surgeChains(inquiry.world, deployment, chains)]
 }
 
 export const replicaSetChains = (inquiry: Inquiry, set: ReplicaSet): readonly Chain[] =>

@@ -1,10 +1,7 @@
 /** Why an admission plugin, a policy or a webhook refuses a request. No remedy loosens a quota, a Pod Security level or a webhook. */
 
-import { storeOf } from '../../../cluster/world.ts'
-import { jsonAtPath } from '../../../std/json-value.ts'
 import { shellWord } from '../../../std/shell-word.ts'
 import { intendedNameOf, type NearObject } from '../../model/near-object.ts'
-import { storedObject } from '../../refusals/sender.ts'
 import { earlierValue } from '../../remedies/earlier-value.ts'
 import { passPodSecurityChecks } from '../../remedies/pod-security.ts'
 import { type Problem, type Proposal, setToEach } from '../../remedies/proposal.ts'
@@ -40,12 +37,14 @@ export type AdmissionCause =
       /** What the admission controller asks for, in its own words. */
       readonly remedies: readonly string[]
       readonly isWarning: boolean
+      /** A container already has `runAsNonRoot`, but no `runAsUser`. */
+      readonly lacksUser?: true
     }
   | {
       readonly type: 'quota-exceeded'
       readonly quota: string
       readonly excesses: readonly QuotaExcess[]
-      /** The new object is a Pod of a rolling update, and the Deployment has enough replicas to do without one for a while. */
+      /** The new object is an extra Pod of a rolling update, and would fit if the Deployment removed an old Pod first. */
       readonly isRollout?: true
     }
   | {
@@ -107,7 +106,12 @@ const NEEDS_USER: Readonly<Record<Language, string>> = {
   'zh-cn': '如果镜像以 root 身份运行，还要把 `runAsUser` 设为其他用户。',
 }
 
-function podSecurityFix(checks: readonly string[], remedies: readonly string[], language: Language): string {
+function podSecurityFix(
+  checks: readonly string[],
+  remedies: readonly string[],
+  language: Language,
+  lacksUser = false,
+): string {
   const isDemand = (remedy: string): boolean => remedy.includes(' must ')
   const demands = remedies.filter(isDemand).map(code)
   const change =
@@ -115,15 +119,17 @@ function podSecurityFix(checks: readonly string[], remedies: readonly string[], 
   const removals = remedies.flatMap((remedy, index) =>
     isDemand(remedy) ? [] : REMOVALS.find(([check]) => check.test(checks[index]!))![1](code(remedy))[language],
   )
-  const user = checks.includes('runAsNonRoot != true') ? [NEEDS_USER[language]] : []
+  const user = lacksUser || checks.includes('runAsNonRoot != true') ? [NEEDS_USER[language]] : []
   return [...(demands.length > 0 ? [change] : []), ...user, ...removals].join(language === 'en' ? ' ' : '')
 }
 
-/** A rolling update that has no room for an extra Pod can replace one Pod after the other, if there are several. */
-function rollWithoutSurge({ world, chain }: Problem): readonly Proposal[] {
-  const target = chain.findLast(({ cause }) => cause.type === 'workload-rollout-incomplete')?.object
-  const deployment = target?.kind === 'Deployment' ? storedObject(storeOf(world), target) : undefined
-  if (!target || Number(jsonAtPath(deployment, 'spec', 'replicas') ?? 0) < 2) return []
+/** A rolling update that has no room for an extra Pod can replace one Pod after the other. */
+function rollWithoutSurge({
+  cause,
+  chain,
+}: Problem<AdmissionCause & { readonly type: 'quota-exceeded' }>): readonly Proposal[] {
+  const target = chain.findLast((link) => link.cause.type === 'workload-rollout-incomplete')?.object
+  if (!cause.isRollout || target?.kind !== 'Deployment') return []
   const value = { maxSurge: 0, maxUnavailable: 1 }
   return [[{ type: 'set', target, path: ['spec', 'strategy', 'rollingUpdate'], value }]]
 }
@@ -131,13 +137,13 @@ function rollWithoutSurge({ world, chain }: Problem): readonly Proposal[] {
 export const ADMISSION_CAUSES: CauseDefinitions<AdmissionCause> = {
   'pod-security-violation': {
     lesson: 'security/pod-security',
-    en: ({ namespace, level, checks, remedies, isWarning }) => ({
+    en: ({ namespace, level, checks, remedies, isWarning, lacksUser }) => ({
       statement: `Namespace ${code(namespace)} ${isWarning ? 'warns about Pods that do not meet' : 'admits only Pods that meet'} the Pod Security Standard ${code(level)}, and this Pod spec fails these checks: ${checks.map(code).join(', ')}.`,
-      fix: `${podSecurityFix(checks, remedies, 'en')} A workload that needs these privileges belongs in a namespace with a less strict level.`,
+      fix: `${podSecurityFix(checks, remedies, 'en', lacksUser)} A workload that needs these privileges belongs in a namespace with a less strict level.`,
     }),
-    'zh-cn': ({ namespace, level, checks, remedies, isWarning }) => ({
+    'zh-cn': ({ namespace, level, checks, remedies, isWarning, lacksUser }) => ({
       statement: `命名空间 ${code(namespace)} ${isWarning ? '会警告不符合' : '只接受符合'} Pod 安全性标准 ${code(level)} 的 Pod，而该 Pod 规约未通过这些检查：${checks.map(code).join('、')}。`,
-      fix: `${podSecurityFix(checks, remedies, 'zh-cn')}确实需要这些特权的工作负载应放在级别较宽松的命名空间中。`,
+      fix: `${podSecurityFix(checks, remedies, 'zh-cn', lacksUser)}确实需要这些特权的工作负载应放在级别较宽松的命名空间中。`,
     }),
     remedies: (problem) =>
       [undefined, UNPRIVILEGED_UID].map((user) => passPodSecurityChecks(problem, problem.cause, user)),

@@ -124,11 +124,11 @@ export const CONTROLLER_CAUSES: CauseDefinitions<ControllerCause> = {
     lesson: 'workloads/rollouts',
     en: ({ workload }, link) => ({
       statement: `The rollout of ${named(workload)} needs room for an additional Pod, because \`maxUnavailable\` amounts to 0 Pods, so no old Pod may stop before a new one is available.`,
-      fix: changeEn('If one Pod fewer may be available during a rollout, set `maxUnavailable` to 1.', link),
+      fix: changeEn('If one Pod fewer may be available during a rollout, set `maxUnavailable` to `1`.', link),
     }),
     'zh-cn': ({ workload }, link) => ({
       statement: `${named(workload)} 的滚动更新需要多容纳一个 Pod，因为 \`maxUnavailable\` 折合为 0 个 Pod，新 Pod 可用之前不能停止任何旧 Pod。`,
-      fix: changeZh('如果更新期间可以少一个可用的 Pod，请把 `maxUnavailable` 设为 1。', link),
+      fix: changeZh('如果更新期间可以少一个可用的 Pod，请把 `maxUnavailable` 设为 `1`。', link),
     }),
     // This proposes `maxUnavailable: 1`, except with one replica, where that would trade a stuck rollout for an outage.
     remedies: (problem) => (Number(fieldValue(problem, ['spec', 'replicas'])) > 1 ? setToEach(problem, [1]) : []),
