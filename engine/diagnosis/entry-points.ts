@@ -1,5 +1,6 @@
 /** What the part `diagnosis` provides. */
-export { isFault, isTransient } from './causes/lookup.ts'
+export { mountedVolumes, volumeAt } from './applications/settings.ts'
+export { isFault, isTransient, remediesExhaustFix } from './causes/lookup.ts'
 export { diagnose } from './diagnose.ts'
 export { randomFunctionIn } from './lookup/random-templates.ts'
 export { observationsOf } from './observations/observations.ts'

@@ -19,6 +19,9 @@ export const isTransient = (cause: Cause): boolean => definitionOf(cause).isTran
 /** False for a chain that ends in something that is only starting or ending. */
 export const isFault = (chain: Chain): boolean => !isTransient(rootOf(chain).cause)
 
+/** Whether the `fix` sentence of a cause asks for nothing beyond its remedies. */
+export const remediesExhaustFix = (cause: Cause): boolean => definitionOf(cause).remediesExhaustFix === true
+
 export const isConcludedFromBehaviour = (cause: Cause): boolean => definitionOf(cause).isConcludedFromBehaviour === true
 
 /** How `kubefold check` reports this root cause when it diagnoses its whole simulated cluster. Undefined if it does not. */

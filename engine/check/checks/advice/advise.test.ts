@@ -126,11 +126,13 @@ const advisedOnEdits = (edits, passes, ofRoot = {}) =>
     ...ofRoot,
   })
 
-test('the cure of any cause is withheld once its edit has failed, except for what goes beyond the edit', () => {
+test('after an edit has failed, the cure is withheld only if it is known to say no more', () => {
   const edits = [[setting('minReadySeconds', 5)]]
-  const { text, notes } = advisedOnEdits(edits, false)
+  expect(advisedOnEdits(edits, false).text).toBe('Correct the probe.')
+  const { text, notes } = advisedOnEdits(edits, false, { editsExhaustCure: true })
   expect([text, notes]).toEqual([undefined, [expect.stringContaining('minReadySeconds: 5')]])
-  expect(advisedOnEdits(edits, false, { furtherCure: { en: 'Change the program.' } }).text).toBe('Change the program.')
+  const withFurtherCure = { editsExhaustCure: true, furtherCure: { en: 'Change the program.' } }
+  expect(advisedOnEdits(edits, false, withFurtherCure).text).toBe('Change the program.')
 })
 
 test('an edit that changes nothing is left out of a fix', () => {

@@ -12,8 +12,9 @@
  * If no set passes, the advice says which changes have failed, and which could not be tried. A change cannot be tried if a step gets its
  * object from a chart or a kustomization. Nor can advice about the program, its clients or the nodes.
  *
- * A cause also has a sentence that says how to cure it (`cure`). If the edit that this sentence describes has failed its replay, the
- * sentence is not printed. Only the part of it that no edit carries out (`furtherCure`) is.
+ * A cause also has a sentence that says how to cure it (`cure`). That sentence often offers more than the edits that have failed, so it is
+ * still printed. It is withheld if the cause says that it offers no more (`editsExhaustCure`), or if the first remedy of the catalogue for
+ * that cause has failed. Only the part of it that no edit carries out (`furtherCure`) is printed then.
  *
  * A Check gets this advice even without `--find-fixes`. Only the failed run is repeated, so the user should run the whole Check again
  * after the edit.
@@ -233,8 +234,8 @@ function failedChangesOf({ sets, replays }: Search): CandidateSet {
 }
 
 /** Whether the sentence with which the cause describes its cure stands for one of the changes that have failed. */
-const isCureAmong = (failed: CandidateSet, mainLead: Lead): boolean =>
-  failed.some(({ remedy }) => remedy === 'edit' || remedy === mainLead.remedies?.[0])
+const isCureAmong = (failed: CandidateSet, { editsExhaustCure }: RunCause, mainLead: Lead): boolean =>
+  failed.some(({ remedy }) => (remedy === 'edit' ? editsExhaustCure : remedy === mainLead.remedies?.[0]))
 
 /** Makes the advice if no set has passed: what is still worth trying, what has failed, and what is withheld. */
 function adviceWithoutPassingSet({ cause: { root } }: AdviceRequest, search: Search): Choice {
@@ -250,7 +251,7 @@ function adviceWithoutPassingSet({ cause: { root } }: AdviceRequest, search: Sea
 
   // Only the manifests of the steps show whether a scale-down was meant, so the lead knows that better than the cause.
   const suggestion = (root.type === 'scaled-down' && mainLead.suggestion) || root.cure?.en
-  const wouldRepeatOtherAdvice = untried.length > 0 || declined.length > 0 || isCureAmong(failed, mainLead)
+  const wouldRepeatOtherAdvice = untried.length > 0 || declined.length > 0 || isCureAmong(failed, root, mainLead)
   const advice = {
     untried: untried.map(advisedChangeOf),
     failed: failedRemedies.map(advisedChangeOf),

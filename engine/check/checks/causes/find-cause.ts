@@ -112,12 +112,13 @@ export function explainRun(watch: PastWatch, { violation, failure, spread }: Run
   const concerned = concernedObjects(breach, world, stage, spread)
   const involved = involvedIn(expectation ? [expectation] : [], initial, world)
   const objects = concerned.length > 0 || !expectation ? [...concerned, ...breach.objects] : involved
-  const hasDeadline = expectation !== undefined && 'within' in expectation
+  const within = expectation && 'within' in expectation ? expectation.within : undefined
   const run = {
     past: watch.pastOf(objects, world),
     breach: withServices(breach, world, stage),
     involved,
-    hasDeadline,
+    hasDeadline: within !== undefined,
+    within,
     spread,
   }
   return { ...run, stage, cause: runCauseOf(withRolloutOutcome(run.past, breach, causeOfRun(run))) }

@@ -29,6 +29,8 @@ export interface RunCause {
   readonly cure?: Sentence | undefined
   /** The part of `cure` that no edit or remedy stands for, and that therefore still holds when those have failed. */
   readonly furtherCure?: Sentence
+  /** Apart from `furtherCure`, `cure` only puts `edits` into words. Without this mark, it may offer more. */
+  readonly editsExhaustCure?: true
   /** The same cause as an outage. It selects the remedies to try, such as a second replica (`fixes/remedies/`). */
   readonly outage?: IncidentCause
   /**

@@ -53,6 +53,7 @@ export const CONFIGURATION_CAUSES = {
       fix: '从`volumeMounts`的这一项中去掉`readOnly`。',
     }),
     remedyValues: () => [undefined],
+    remediesExhaustFix: true,
   },
   'value-regenerated': {
     en: ({ object, templateFunction }) => ({

@@ -68,6 +68,7 @@ export const CONTROLLER_CAUSES = {
       fix: '添加一个在启动完成后才通过的`readinessProbe`。',
     }),
     remedyValues: ({ port }) => (port ? [{ tcpSocket: { port } }] : []),
+    remediesExhaustFix: true,
   },
   'autoscaler-flaps': {
     en: ({ workload }) => ({
@@ -79,6 +80,7 @@ export const CONTROLLER_CAUSES = {
       fix: '调大`behavior.scaleDown.stabilizationWindowSeconds`。',
     }),
     remedyValues: () => STABILIZATION_WINDOW_SECONDS,
+    remediesExhaustFix: true,
   },
   'autoscaler-range': {
     en: ({ autoscaler, limit, value }) => ({
@@ -90,6 +92,7 @@ export const CONTROLLER_CAUSES = {
       fix: `把${code(limit)}设为${limit === 'minReplicas' ? '必须始终运行' : '最多允许运行'}的Pod数量。`,
     }),
     remedyValues: ({ allowed }) => (allowed ? [allowed] : []),
+    remediesExhaustFix: true,
   },
   'repeated-creation': {
     en: ({ controller, kind }) => ({

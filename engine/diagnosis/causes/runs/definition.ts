@@ -18,11 +18,12 @@
  *       }),
  *       'zh-cn': ({ cronJob }) => ({ statement: …, fix: … }),
  *       remedyValues: () => ['Forbid'],
+ *       remediesExhaustFix: true,
  *     },
  *
  * The checker prints the statement, and repeats the run with the field set to `Forbid`. If the run then passes, that edit is the advice.
- * If the run still fails, the checker says so, and withholds `fix`, which would only suggest the same again. It shows `fix` as a suggestion
- * if there was nothing to try.
+ * If the run still fails, the checker says so, and shows `fix` as a suggestion. Here `remediesExhaustFix` prevents that, because this `fix`
+ * would only suggest the same again.
  *
  * Write the Chinese without spaces around Latin words and code, because the checker adds them. Only the checker may import this folder, so
  * that a lesson does not download these texts with the diagnosis.
@@ -45,6 +46,8 @@ export type Definition<Described, Name = string> = Readonly<Record<Language, (ca
   readonly effect?: Readonly<Record<Language, string>>
   /** The values to try in the blamed field, one at a time and the likeliest first. `undefined` removes the field. */
   readonly remedyValues?: (cause: Described) => readonly unknown[]
+  /** `fix` asks for nothing beyond `remedyValues`, so it is withheld once they have failed their trials. */
+  readonly remediesExhaustFix?: true
   /** `fix` also asks for something that the checker cannot try, such as a change of the program, so it is shown even if its edits fail. */
   readonly hasFurtherAdvice?: true
 }

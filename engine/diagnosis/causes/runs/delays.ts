@@ -115,6 +115,7 @@ export const DELAY_CAUSES = {
       fix: '如果启动顺序无关紧要，请在创建StatefulSet时设置`podManagementPolicy: Parallel`。',
     }),
     remedyValues: () => ['Parallel'],
+    remediesExhaustFix: true,
   },
   'control-plane-delay': {
     en: () => ({
@@ -137,5 +138,6 @@ export const DELAY_CAUSES = {
       fix: '在该预算中设置`unhealthyPodEvictionPolicy: AlwaysAllow`。',
     }),
     remedyValues: () => ['AlwaysAllow'],
+    remediesExhaustFix: true,
   },
 } satisfies Definitions<DelayCause>

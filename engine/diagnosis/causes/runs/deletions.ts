@@ -46,13 +46,13 @@ export const DELETION_CAUSES = {
   'hook-recreated': {
     en: ({ object }) => ({
       statement: `${named(object)} has the annotation \`helm.sh/hook\`. Helm does not update a hook in place: each upgrade deletes the object, and creates it again.`,
-      fix: 'Remove that annotation, so that Helm manages the object as a part of the release.',
+      fix: 'Remove that annotation, so that Helm manages the object as a part of the release. If the release is installed already, the next upgrade needs `helm upgrade --take-ownership`, once.',
     }),
     'zh-cn': ({ object }) => ({
       statement: `${named(object)}带有注解\`helm.sh/hook\`。Helm不会原地更新钩子（hook）：每次升级都会先删除该对象，再重新创建。`,
-      fix: '去掉该注解，让Helm把该对象作为Release的一部分来管理。',
+      fix: '去掉该注解，让Helm把该对象作为Release的一部分来管理。如果该Release已经安装，下一次升级需要使用`helm upgrade --take-ownership`，只需一次。',
     }),
-    remedyValues: () => [undefined],
+    // It has no `remedyValues`: the edit would be shown in place of `fix`, and by itself it breaks the next upgrade.
   },
   'claim-not-retained': {
     en: ({ statefulSet, claim, policy }) => ({
@@ -64,5 +64,6 @@ export const DELETION_CAUSES = {
       fix: `设置\`${policy}: Retain\`。`,
     }),
     remedyValues: () => ['Retain'],
+    remediesExhaustFix: true,
   },
 } satisfies Definitions<DeletionCause>

@@ -34,6 +34,7 @@ export const EXTRA_POD_CAUSES = {
       ...(podCount > 2 ? [{ rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }] : []),
       { type: 'Recreate' },
     ],
+    remediesExhaustFix: true,
   },
   'replaced-while-terminating': {
     en: ({ workload, isJob }) => ({
@@ -47,6 +48,7 @@ export const EXTRA_POD_CAUSES = {
       fix: isJob ? '设置`podReplacementPolicy: Failed`。' : '改用StatefulSet，它会等到旧Pod真正消失。',
     }),
     remedyValues: ({ isJob }) => (isJob ? ['Failed'] : []),
+    remediesExhaustFix: true,
   },
   'pod-force-deleted': {
     en: ({ workload }) => ({
@@ -79,6 +81,7 @@ export const EXTRA_POD_CAUSES = {
       fix: '为约束添加`matchLabelKeys: [pod-template-hash]`，让每个版本单独分布。',
     }),
     remedyValues: () => [[POD_TEMPLATE_HASH_LABEL]],
+    remediesExhaustFix: true,
   },
   'uneven-placement': {
     en: ({ workload }) => ({

@@ -56,6 +56,7 @@ export const JOB_CAUSES = {
       fix: '调大`backoffLimit`，让Job可以重试。',
     }),
     remedyValues: ({ backoffLimit = 0 }) => [backoffLimit + FURTHER_ATTEMPTS],
+    remediesExhaustFix: true,
   },
   'job-retries-after-deadline': {
     reportedAs: 'pod-deadline-exceeded',
@@ -79,6 +80,7 @@ export const JOB_CAUSES = {
     }),
     // The value to try in `activeDeadlineSeconds`, so that a Job is stopped when the next one is due.
     remedyValues: ({ interval }) => [interval / seconds(1)],
+    remediesExhaustFix: true,
   },
   'overlapping-jobs': {
     en: ({ cronJob }) => ({
@@ -90,6 +92,7 @@ export const JOB_CAUSES = {
       fix: '设置`concurrencyPolicy: Forbid`，上一个Job未结束时就不会启动新的。',
     }),
     remedyValues: () => ['Forbid'],
+    remediesExhaustFix: true,
   },
   'finished-jobs-kept': {
     en: () => ({

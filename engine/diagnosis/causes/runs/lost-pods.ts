@@ -85,6 +85,7 @@ export const LOST_POD_CAUSES = {
       fix: `把该预算改为\`minAvailable: ${needed}\`。`,
     }),
     remedyValues: ({ limit, replicas, needed }) => [limit === 'minAvailable' ? needed : replicas - needed],
+    remediesExhaustFix: true,
   },
   'evicted-by-taint': {
     en: ({ workload }) => ({
@@ -107,6 +108,7 @@ export const LOST_POD_CAUSES = {
       fix: '设置`restartPolicy: Always`。',
     }),
     remedyValues: () => ['Always'],
+    remediesExhaustFix: true,
   },
   'unmanaged-pod': {
     en: ({ pod }) => ({

@@ -83,6 +83,7 @@ export const NETWORK_POLICY_CAUSES = {
       fix: '在该规则的`ports`中只列出预期的端口。',
     }),
     remedyValues: ({ intendedPorts }) => [intendedPorts],
+    remediesExhaustFix: true,
   },
   'host-network': {
     en: ({ pod }) => ({
@@ -94,6 +95,7 @@ export const NETWORK_POLICY_CAUSES = {
       fix: '去掉它的`hostNetwork`。',
     }),
     remedyValues: () => [undefined],
+    remediesExhaustFix: true,
   },
   'policy-blocks-proxy': {
     reportedAs: 'policy-blocks-connection',

@@ -123,5 +123,6 @@ export const NODE_POOL_CAUSES = {
       fix: '在Pod的`tolerations`中添加相应的容忍度。',
     }),
     remedyValues: ({ declaredTolerations, taints }) => [[...declaredTolerations, ...taints.map(tolerationFor)]],
+    remediesExhaustFix: true,
   },
 } satisfies Definitions<NodePoolCause>

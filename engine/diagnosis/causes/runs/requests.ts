@@ -61,6 +61,7 @@ export const REQUEST_CAUSES = {
       fix: '从客户端使用的Service中去掉该字段。',
     }),
     remedyValues: () => [undefined],
+    remediesExhaustFix: true,
   },
   'ready-without-serving': {
     en: ({ workload, hasProbe }) => ({

@@ -10,6 +10,7 @@ import { storeOf, type World } from '../../../../cluster/world.ts'
 import { reportsReady } from '../../../../conditions/functions/objects.ts'
 import { storedObject } from '../../../../diagnosis/refusals/sender.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
+import type { Millis } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import { type DetectedCause, detailOf, detected, followedBy, likely } from '../words/detected-cause.ts'
 import { diagnosedCause, observationCause } from '../words/diagnosed.ts'
@@ -58,10 +59,10 @@ import {
   killedAtShutdownCause,
   leftoverCause,
   ownControllerCause,
-  readOnlyMountCause,
   scriptDeletionCause,
   skippedCommandCause,
 } from './programs.ts'
+import { readOnlyMountCause } from './read-only-mounts.ts'
 import {
   brokenAutoscalerCause,
   foreignEndpointCause,
@@ -81,6 +82,8 @@ export interface BrokenRun {
   readonly involved: readonly KubeObject[]
   /** The expectation allows some time (`within`), and that time has run out. */
   readonly hasDeadline: boolean
+  /** The time that the expectation allows, if it has a deadline. */
+  readonly within: Millis | undefined
   /** For a run with traffic, how the failure spread from one workload to the next. */
   readonly spread: Spread | undefined
 }
@@ -139,7 +142,7 @@ const chainReactions: Group = ({ past, breach }) =>
   scriptDeletionCause(past, breach) ??
   recreatedHookCause(past, breach) ??
   endedPodCause(past, breach) ??
-  likely(leftoverCause(past) ?? (breach.type === 'requests' ? readOnlyMountCause(past) : undefined))
+  likely(leftoverCause(past))
 
 /** Causes that explain only one type of breach: failed requests, a cluster that keeps changing, too many objects, or the state of nodes. */
 const ofSymptom: Group = ({ past, breach, spread }) => {
@@ -158,9 +161,9 @@ const ofSymptom: Group = ({ past, breach, spread }) => {
  * A probe misjudges a Pod, or the fault lies outside the Pods, as in a DNS outage. This comes before the causes that call for more Pods,
  * because those would fail in the same way.
  */
-const misjudgedHealth: Group = ({ past, breach, hasDeadline, spread }) =>
+const misjudgedHealth: Group = ({ past, breach, hasDeadline, within, spread }) =>
   (hasDeadline || breach.type === 'requests' ? unrestartedHangCause(past, hasDeadline) : undefined) ??
-  (hasDeadline ? lateRestartCause(past) : undefined) ??
+  (within === undefined ? undefined : lateRestartCause(past, breach, within)) ??
   (breach.type === 'surplus'
     ? undefined
     : likely(dependentProbeCause(past) ?? slowProbeCause(past, spread) ?? hastyRolloutCause(past))) ??
@@ -228,6 +231,7 @@ const circumstances: Group = ({ past, breach, hasDeadline, spread }) =>
   likely(
     (breach.type === 'requests'
       ? (changedPortCause(past, breach) ??
+        readOnlyMountCause(past) ??
         unusedConfigCause(past) ??
         untestedReleaseCause(past, breach.objects) ??
         diagnosedTrafficCause(past))

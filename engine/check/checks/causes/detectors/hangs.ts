@@ -13,12 +13,15 @@ import { noticesHang } from '../../../../diagnosis/outages/containers.ts'
 import { gracePeriodOf } from '../../../../kinds/core/pod/lifecycle.ts'
 import { portNumber } from '../../../../node/kubelet/kuberuntime/container-ports.ts'
 import { jsonAtPath } from '../../../../std/json-value.ts'
+import { type Millis, seconds } from '../../../../std/time.ts'
 import { containerField, type ObjectField, podField, setTo } from '../words/causes.ts'
-import { type DetectedCause, detailOf, detected, followedBy } from '../words/detected-cause.ts'
+import { type DetectedCause, detailOf, detected, followedBy, likely } from '../words/detected-cause.ts'
 import { causeOfChain } from '../words/diagnosed.ts'
-import type { Past } from '../words/model.ts'
-import { faultsOf, firstWrite, podsHitBy, servingPods } from '../words/pods.ts'
+import type { Breach, Past } from '../words/model.ts'
+import { faultsOf, firstWrite, isActiveFault, podsHitBy, servingPods } from '../words/pods.ts'
+import { slowStartCause } from './obstacles.ts'
 import { knownCause } from './outages.ts'
+import { STUCK_AFTER, usualStartOf } from './programs.ts'
 
 const HANDLERS = ['httpGet', 'grpc', 'exec', 'tcpSocket'] as const
 const PROBES = ['readinessProbe', 'livenessProbe'] as const
@@ -130,17 +133,23 @@ export function hangCause({ world, workloads }: Past, pod: Pod, hasDeadline: boo
  */
 export function unrestartedHangCause(past: Past, hasDeadline: boolean): DetectedCause | undefined {
   const pod = faultsOf(past, 'ContainerHang')
-    .filter(({ step, world }) => hasDeadline || ('fault' in step && world.now + step.duration >= past.world.now))
+    .filter((action) => hasDeadline || isActiveFault(past, action))
     .flatMap((action) => podsHitBy(action, past.workloads))
     .find((one) => !firstWrite(past, one, 'container-stopped') && !firstWrite(past, one, 'pod-terminated'))
   return pod && hangCause(past, pod, hasDeadline)
 }
 
+/** About the time that the strictest liveness probe and the shortest grace period need to restart a container that hangs. */
+const QUICKEST_RESTART: Millis = seconds(5)
+
 /**
  * Blames a liveness probe that has ended a hang, but so late that the new container is still starting at the deadline. The probe is to
- * blame only if the wait for the restart was longer than the start has been so far.
+ * blame only if a whole usual start after an earlier restart would have met the deadline. Otherwise this blames the slow start, unless
+ * another replica could satisfy the condition, which a later detector finds.
+ *
+ * @param within The time that the expectation allows.
  */
-export function lateRestartCause(past: Past): DetectedCause | undefined {
+export function lateRestartCause(past: Past, breach: Breach, within: Millis): DetectedCause | undefined {
   const { world, workloads, writes } = past
   const hang = faultsOf(past, 'ContainerHang').at(-1)
   const [pod] = hang ? podsHitBy(hang, workloads) : []
@@ -150,8 +159,13 @@ export function lateRestartCause(past: Past): DetectedCause | undefined {
       object.metadata.uid === pod.metadata.uid && ['container-stopped', 'pod-terminated'].includes(detail.type),
   )
   if (restart?.detail.type !== 'container-stopped' || restart.detail.killedFor !== 'liveness') return undefined
-  const isLate = restart.world.now - hang.world.now > world.now - restart.world.now
-  return isLate && laterStops.length === 0 ? hangCause(past, pod, true) : undefined
+  const usualStart = Math.max(...pod.spec.containers.map((container) => usualStartOf(past, pod, container)))
+  const isStillStarting = laterStops.length === 0 && world.now - restart.world.now < usualStart + STUCK_AFTER
+  const couldMeetDeadline = QUICKEST_RESTART + usualStart <= Math.min(within, world.now - hang.world.now)
+  if (!isStillStarting) return undefined
+  if (couldMeetDeadline) return hangCause(past, pod, true)
+  const needsEveryPod = breach.type === 'shortage' && breach.needed === undefined
+  return needsEveryPod ? likely(slowStartCause(past)) : undefined
 }
 
 export const hadHang = (past: Past): boolean =>

@@ -51,7 +51,8 @@ export function regeneratedValueCause(past: Past, { cause }: Breach): DetectedCa
   const [before, after] = [past.start, past.world].map((world) => storedObject(storeOf(world), reference))
   if (!before || !after || jsonEquals(jsonAtPath(before, ...field), jsonAtPath(after, ...field))) return undefined
   const isUpgraded = editsOfUpgrades(past).some(({ object }) => object.metadata.uid === after.metadata.uid)
-  const templateFunction = isUpgraded && diagnosisPart().randomFunctionIn(storeOf(past.world), after)
+  const templateFunction =
+    isUpgraded && diagnosisPart().randomFunctionIn(storeOf(past.start), storeOf(past.world), after)
   if (!templateFunction) return undefined
   return detected({ type: 'value-regenerated', object: nameOf(after), templateFunction }, fieldOf(after, ...field))
 }

@@ -32,7 +32,7 @@ import { containerField, fieldOf, nameOf, podField } from '../words/causes.ts'
 import { type DetectedCause, detailOf, detected, precededBy } from '../words/detected-cause.ts'
 import { diagnosedCause } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'
-import { faultsOf, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
+import { faultsOf, isActiveFault, podsHitBy, podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { symptomCause } from './outages.ts'
 
 /**
@@ -47,25 +47,32 @@ export const hasOnlyInjectedExits = (past: Past, pod: Pod): boolean => {
 }
 
 /** A restarted program counts as stuck once it has run for this much longer than its first start took. */
-const STUCK_AFTER: Millis = seconds(30)
+export const STUCK_AFTER: Millis = seconds(30)
+
+/** How long a container needs to start: as long as its workload's Pod took to become ready at first, or the `startup` of its image. */
+export function usualStartOf({ start, world, images }: Past, pod: Pod, container: Container): Millis {
+  const stated = ruleOfContainer(images, container)?.startup ?? 0
+  const [first] = servingPods(start, [topWorkloadOf(world, pod)])
+  if (!first) return stated
+  const readyAt = instantOf(conditionOf(first, 'Ready')?.lastTransitionTime ?? '') ?? start.now
+  return Math.max(stated, readyAt - Math.min(...startTimeOf(first)))
+}
 
 /**
  * Describes a container that listened before a crash, has been running again for a long time, and does not listen. Undefined if there is
  * none.
  */
-function stuckRestartOf({ start, world, end, images }: Past, pod: Pod): Detail | undefined {
+function stuckRestartOf(past: Past, pod: Pod): Detail | undefined {
+  const { start, world, end } = past
   const [first] = servingPods(start, [topWorkloadOf(world, pod)])
   if (!first) return undefined
-  const readyAt = instantOf(conditionOf(first, 'Ready')?.lastTransitionTime ?? '') ?? start.now
-  const firstStart = readyAt - Math.min(...startTimeOf(first))
   for (const subject of podContainersOf(world, pod).filter(({ status }) => status.restartCount > 0)) {
     const { container, status } = subject
     const [port] = listeningPorts({ ...subject, world: start, pod: first })
     const listens = [world, end].some((later) => listeningPorts({ ...subject, world: later }).length > 0)
     if (port === undefined || listens || !status.state?.running) continue
     const runningSeconds = Math.round(secondsRunning(subject))
-    const usualStart = Math.max(firstStart, ruleOfContainer(images, container)?.startup ?? 0)
-    if (seconds(runningSeconds) < usualStart + STUCK_AFTER) continue
+    if (seconds(runningSeconds) < usualStartOf(past, pod, container) + STUCK_AFTER) continue
     const { line } = lastLogLine(subject)
     return { type: 'stuck-after-restart', container: container.name, port, runningSeconds, logLine: line }
   }
@@ -87,7 +94,7 @@ export function leftoverCause(past: Past): DetectedCause | undefined {
     (one) => crashed.includes(keyOf(one)) && (!hasOnlyInjectedExits(past, one) || stuckRestartOf(past, one)),
   )
   const hasOtherCause =
-    past.actions.some(({ step }) => !('fault' in step)) ||
+    past.actions.some((action) => !('fault' in action.step) || isActiveFault(past, action)) ||
     past.writes.some(({ detail }) => detail.type === 'container-stopped' && detail.killedFor)
   const volume = pod?.spec.volumes?.find(
     ({ emptyDir, hostPath, persistentVolumeClaim }) => emptyDir ?? hostPath ?? persistentVolumeClaim,
@@ -268,31 +275,6 @@ function standInCommandCause({ world, images }: Past, pods: readonly Pod[]): Det
     { type: 'command-not-simulated', workload: nameOf(topWorkloadOf(world, pod)), image: container.image! },
     containerField(world, pod, container, 'image'),
   )
-}
-
-/** Such as `sh: can't create /data/1: Read-only file system`. */
-const READ_ONLY_ERROR = /(\/[^\s':]*)'?: Read-only file system/
-
-/** The command of a step could not write a file, because a container mounts a writable volume there with `readOnly: true`. */
-export function readOnlyMountCause({ start, world, workloads }: Past): DetectedCause | undefined {
-  const [path] = outputSince(world, outputEnd(start)).flatMap((line) => READ_ONLY_ERROR.exec(line)?.[1] ?? [])
-  if (!path) return undefined
-  for (const pod of podsOfWorkloads(world, workloads)) {
-    for (const container of pod.spec.containers) {
-      const mounts = container.volumeMounts ?? []
-      const [mount] = mounts
-        .filter(({ mountPath }) => path.startsWith(mountPath.replace(/\/?$/, '/')))
-        .toSorted((one, other) => other.mountPath.length - one.mountPath.length)
-      const volume = pod.spec.volumes?.find(({ name }) => name === mount?.name)
-      // These are read-only whatever the mount says.
-      if (!mount?.readOnly || volume?.configMap || volume?.secret || volume?.projected || volume?.downwardAPI) continue
-      return detected(
-        { type: 'read-only-mount', workload: nameOf(topWorkloadOf(world, pod)), mountPath: mount.mountPath, path },
-        containerField(world, pod, container, 'volumeMounts', mounts.indexOf(mount), 'readOnly'),
-      )
-    }
-  }
-  return undefined
 }
 
 /** Quotes the first error that kubectl has printed in a step. */

@@ -38,6 +38,25 @@ test('a liveness probe that restarts a hanging container too late is not blamed 
   expect(sentence.en).toContain('takes too long to fail')
 })
 
+test.each(['100s', '40s'])('a liveness probe is not blamed if a start of %s alone misses the deadline', (startup) => {
+  const probe = { httpGet: { port: 80 }, periodSeconds: 5 }
+  const container = { readinessProbe: probe, livenessProbe: probe, startupProbe: { ...probe, failureThreshold: 30 } }
+  const objects = web({ container, pod: { terminationGracePeriodSeconds: 10 } })
+  const { type, sentence } = causeOf({ images: [{ ...SLOW[0], startup }], ...afterHang('30s') }, objects)
+  expect(type, sentence.en).toBe('slow-start')
+})
+
+test('a program that waits for a dependency is not blamed on leftover files', () => {
+  const image = 'kubefold/tea-shop:1.4'
+  const command = ['sh', '-c', 'until wget -q -T 2 -O - http://db; do sleep 1; done; exec tea-shop']
+  const container = { ...PROBED, image, command, volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }] }
+  const db = JSON.parse(JSON.stringify(web({ container: { image } })).replaceAll('"web"', '"db"'))
+  const objects = [...web({ container, pod: { volumes: [{ name: 'tmp', emptyDir: {} }] } }), ...db]
+  const steps = [fault('ContainerHang', 'app=db', '1h'), { ...fault('ContainerCrash'), name: 'fault' }]
+  const { type, sentence } = causeOf({ steps, expect: recovery('3m') }, objects)
+  expect(type, sentence.en).not.toBe('leftover-files')
+})
+
 test('a program that waits for its own lock after a crash is quoted', () => {
   const script = 'while [ -e /data/lock ]; do echo waiting; sleep 2; done; touch /data/lock; exec tea-shop'
   const volumeMounts = [{ name: 'data', mountPath: '/data' }]
@@ -47,14 +66,37 @@ test('a program that waits for its own lock after a crash is quoted', () => {
   expect(sentence.en).toMatch(/does not listen on port 80. Its log ends with `waiting`/)
 })
 
-test('a step that cannot write leads to the read-only mount', () => {
-  const volumeMounts = [{ name: 'data', mountPath: '/usr/share/nginx/html', readOnly: true }]
-  const objects = web({
-    container: { image: 'nginx:1.27', volumeMounts },
+const readOnlyAt = (mountPath) =>
+  web({
+    container: { image: 'nginx:1.27', volumeMounts: [{ name: 'data', mountPath, readOnly: true }] },
     pod: { volumes: [{ name: 'data', emptyDir: {} }] },
   })
-  const run = "kubectl exec deploy/web -- sh -c 'echo tea > /usr/share/nginx/html/index.html'"
-  expect(causeOf(after({ run, mayFail: true }, '30s'), objects).type).toBe('read-only-mount')
+
+test.each([
+  ['deploy/web', true],
+  ['service/web -c web', true],
+  ['deploy/other', false],
+])('a step that cannot write in %s leads to the read-only mount of web: %s', (target, isBlamed) => {
+  const objects = readOnlyAt('/usr/share/nginx/html')
+  const other = JSON.parse(JSON.stringify(objects).replaceAll('"web"', '"other"'))
+  const run = `kubectl exec ${target} -- sh -c 'echo tea > /usr/share/nginx/html/index.html'`
+  const { type, sentence } = causeOf(after({ run, mayFail: true }, '30s'), [...objects, ...other])
+  expect(type === 'read-only-mount', sentence.en).toBe(isBlamed)
+})
+
+test('an unrelated read-only mount does not replace the loss of the only Pod', () => {
+  const steps = [{ run: 'kubectl exec deploy/web -- touch /data/x', mayFail: true }, fault('PodDeletion')]
+  const { type } = causeOf({ steps, expect: [{ always: "answers('http://web/')" }] }, readOnlyAt('/data'))
+  expect(type).toBe('single-replica')
+})
+
+test('the advice about a quota offers more than the edits that are tried', () => {
+  const spec = { hard: { 'requests.cpu': '250m' } }
+  const quota = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'small' }, spec }
+  const objects = [...web({ replicas: 2, container: { resources: { requests: { cpu: '100m' } } } }), quota]
+  const steps = [{ run: 'kubectl set resources deploy/web --requests=cpu=400m' }]
+  const { cure, editsExhaustCure } = causeOf({ steps, expect: [{ eventually: 'rolledOut()' }] }, objects)
+  expect([cure.en, editsExhaustCure]).toEqual([expect.stringContaining('`spec.hard`'), undefined])
 })
 
 test('a program that exits on SIGTERM is not told to lengthen its grace period', () => {
@@ -81,18 +123,25 @@ test('a Deployment that is a Helm hook is named as one', () => {
   const metadata = { name: 'web', annotations: { 'helm.sh/hook': 'post-install,post-upgrade' } }
   const chart = chartOf(...[{ ...deployment, metadata }, service].map((one) => JSON.stringify(one, null, 1)))
   const traffic = [{ name: 'users', url: 'http://web/', rate: '50/s' }]
-  expect(causeOf({ ...UPGRADE, images: SLOW, traffic, expect: NO_FAILED_REQUEST }, [], chart).type).toBe(
-    'hook-recreated',
-  )
+  const { type, cure, edits } = causeOf({ ...UPGRADE, images: SLOW, traffic, expect: NO_FAILED_REQUEST }, [], chart)
+  // An edit would be shown in place of the cure.
+  expect([type, edits]).toEqual(['hook-recreated', []])
+  for (const language of ['en', 'zh-cn']) expect(cure[language]).toContain('`helm upgrade --take-ownership`')
 })
 
 test.each([
-  ['randAlphaNum 20', 'value-regenerated'],
-  ['toString .Release.Revision', 'wrong-field'],
-])('a Secret that an upgrade changes with `%s` has the cause %s', (call, type) => {
+  ['randAlphaNum 20', 'tag=2', 'value-regenerated'],
+  ['.Values.unset | default (randAlphaNum 20)', 'tag=2', 'value-regenerated'],
+  ['.Values.password | default (randAlphaNum 20)', 'password=second-value', 'wrong-field'],
+  ['toString .Release.Revision', 'tag=2', 'wrong-field'],
+])('a Secret with `%s` that an upgrade with %s changes has the cause %s', (call, setting, type) => {
   const secret = `apiVersion: v1\nkind: Secret\nmetadata: {name: admin}\ndata:\n  password: {{ ${call} | b64enc }}`
   const admin = (name) => `secrets.filter(${name}, ${name}.metadata.name == 'admin')`
-  const spec = { ...UPGRADE, expect: [{ always: `${admin('s')}.all(s, s.data == at('up', ${admin('o')}[0].data))` }] }
-  const cause = causeOf(spec, [], chartOf(secret))
+  const spec = {
+    ...UPGRADE,
+    steps: [{ name: 'up', run: `helm upgrade shop ./chart --set ${setting}` }],
+    expect: [{ always: `${admin('s')}.all(s, s.data == at('up', ${admin('o')}[0].data))` }],
+  }
+  const cause = causeOf(spec, [], { ...chartOf(secret), 'chart/values.yaml': 'password: first-value\n' })
   expect(cause.type, cause.sentence.en).toBe(type)
 })

@@ -19,7 +19,8 @@ export type Reason =
   | { readonly source: 'diagnosis'; readonly chain: Chain }
   | { readonly source: 'outage'; readonly incident: IncidentCause }
 
-export interface DetectedCause extends Omit<RunCause, 'sentence' | 'gist' | 'effect' | 'cure' | 'furtherCure'> {
+export interface DetectedCause
+  extends Omit<RunCause, 'sentence' | 'gist' | 'effect' | 'cure' | 'furtherCure' | 'editsExhaustCure'> {
   /** The reason that gives the cause its type and its effect. */
   readonly main: Reason
   /** The reasons whose statements are printed, in this order. */

@@ -9,7 +9,7 @@ import { topWorkloadOf } from '../../../../diagnosis/model/pod-owner.ts'
 import { code } from '../../../../diagnosis/text/cause-text.ts'
 import { getObject } from '../../../../etcd/store.ts'
 import { isPodActive } from '../../../../kinds/core/pod/pod-state.ts'
-import type { FaultKind } from '../../../../search/faults/catalogue.ts'
+import { type FaultKind, hasDuration } from '../../../../search/faults/catalogue.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { unique } from '../../../../std/lists.ts'
 import { hasSorted } from '../../../../std/sorted.ts'
@@ -105,6 +105,10 @@ export function placementSentence(world: World, workload: KubeObject): Sentence 
 
 export const faultsOf = ({ actions }: Past, kind: FaultKind): readonly PastAction[] =>
   actions.filter(({ step }) => 'fault' in step && step.fault === kind)
+
+/** Whether an action is a fault that still lasts at the violation. One without a duration, such as a crash, never does. */
+export const isActiveFault = (past: Past, { step, world }: PastAction): boolean =>
+  'fault' in step && hasDuration(step.fault) && world.now + step.duration >= past.world.now
 
 /** The Pods that a fault hits, directly or through their node. */
 export const podsHitBy = ({ step, before }: PastAction, workloads: readonly KubeObject[]): readonly Pod[] =>

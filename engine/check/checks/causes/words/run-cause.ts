@@ -39,6 +39,12 @@ function effectOfReason(reason: Reason): Sentence | undefined {
 const goesBeyondEdits = (reason: Reason, main: Reason): boolean =>
   reason !== main || (reason.source === 'run' && definitionOf(reason.cause).hasFurtherAdvice === true)
 
+/** Whether the catalogue says that the fix of a reason asks for nothing beyond its edits. */
+function editsExhaustFix(reason: Reason): boolean {
+  if (reason.source === 'diagnosis') return diagnosisPart().remediesExhaustFix(rootOf(reason.chain).cause)
+  return reason.source === 'run' && definitionOf(reason.cause).remediesExhaustFix === true
+}
+
 export function runCauseOf({ main, stated, suggested, gist, ...data }: DetectedCause): RunCause {
   const fixes = suggested.flatMap((reason) => fixOf(reason) ?? [])
   const furtherFixes = suggested.filter((one) => goesBeyondEdits(one, main)).flatMap((reason) => fixOf(reason) ?? [])
@@ -49,6 +55,7 @@ export function runCauseOf({ main, stated, suggested, gist, ...data }: DetectedC
     effect: effectOfReason(main),
     cure: fixes.length > 0 ? paragraph(...fixes) : undefined,
     ...(furtherFixes.length > 0 && { furtherCure: paragraph(...furtherFixes) }),
+    ...(editsExhaustFix(main) && { editsExhaustCure: true }),
   }
 }
 
