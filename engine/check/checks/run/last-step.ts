@@ -1,6 +1,6 @@
 /**
  * Decides how long a run must go on after its steps, even if its `duration` is over. Suppose that the last step deletes
- * a Pod. If the run ended there, `always: ready` would hold only because nobody saw the effect.
+ * a Pod. If the run ended there, `always: ready` would hold only because the effect was never observed.
  *
  * If the Check has an expectation that is judged in every state, the run lasts until the latest of these times:
  *

@@ -2,7 +2,7 @@
  * Works out how long the servers without a readiness or startup probe take to start.
  *
  * The kubelet calls such a container ready at once. If an image rule says `startup: 30s`, the Pod is therefore ready 30 seconds before
- * its server listens, and requests to its Service fail until then. No status shows that, so whoever waits for the application takes the
+ * its server listens, and requests to its Service fail until then. No status shows that, so code that waits for the application takes the
  * time from the image rules.
  */
 

@@ -28,7 +28,7 @@ export interface AbsenceEvidence {
 export type AbsenceVerdict = 'error' | 'warning' | 'assumption'
 
 export function judgeAbsence(evidence: AbsenceEvidence): AbsenceVerdict {
-  // These show a mistake, whoever else may create objects.
+  // These show a mistake, even if a controller or a script may create other objects.
   if (evidence.hasSlip || breaksLink(evidence.change)) return 'error'
   // These show one only if nothing else may create the target.
   if (evidence.hasNearMiss || evidence.isKnownAbsent) return evidence.mayBeCreated ? 'warning' : 'error'

@@ -42,7 +42,7 @@ const MAX_RENDERS = 32
 
 /**
  * The template functions that pass a difference on: if another value goes into `quote`, another one comes out. That is not so for a
- * function such as `hasPrefix`, whose result changes only for values that nobody can guess.
+ * function such as `hasPrefix`, whose result changes only for values that kubefold cannot guess.
  */
 const KEEPS_DIFFERENCES =
   /^(?:s?quote|to(?:String|Yaml|Json)|default|coalesce|printf?|n?indent|trim\w*|trunc|replace|lower|b64enc|sha256sum|tpl|include|int(?:64)?|[lg][te])$/

@@ -1,4 +1,7 @@
-/** Why a valid object clashes with the one that is stored. */
+/**
+ * The causes for which the API server refuses a valid object because of the one that it already stores. For example, `kubectl create`
+ * fails if an object of that name exists. Each cause has its data and its sentences here, in the format of `../definition.ts`.
+ */
 
 import { code, named } from '../../text/cause-text.ts'
 import type { CauseDefinitions } from '../definition.ts'

@@ -1,4 +1,8 @@
-/** The causes that lie in what autoscalers and other controllers do: they undo each other's work, or choose a number that is forbidden. */
+/**
+ * The causes of a broken Check that lie in what autoscalers and other controllers do. For example, with `competing-scalers`, two of them
+ * set the replicas of one workload in turn. With `autoscaler-range`, `minReplicas` or `maxReplicas` permits a number of replicas that the
+ * Check forbids.
+ */
 
 import { code, named } from '../../text/cause-text.ts'
 import type { Definitions, NamedObject } from './definition.ts'

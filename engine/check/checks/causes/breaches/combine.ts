@@ -44,7 +44,7 @@ const depthOf = ({ fields }: Breach): number => fields?.[0]?.field.length ?? 0
 
 /**
  * Chooses the breach with the highest topic. Ties go to the one that needs more objects, then to the more deeply nested field, then to
- * the one with more fixes, and at last to the sentence that sorts first.
+ * the one with more fixes, and finally to the sentence that sorts first.
  */
 const mainOf = (breaches: readonly Breach[]): Breach =>
   breaches

@@ -36,7 +36,7 @@ import { kindAndName, NO_WORDS, paragraph, say, subjectFor, zh } from '../words/
 import { blockedProxyCause } from './blocked-proxy.ts'
 import { openPathCause, peersOutside } from './open-connections.ts'
 
-/** Names a client, which is an existing Pod, a Pod of a workload, or a Pod that somebody could create. */
+/** Names a client, which is an existing Pod, a Pod of a workload, or a Pod that a user could create. */
 export function clientWords({ pod, object, newNamespaceLabels }: PossibleClient): Sentence {
   if (object === pod) return say(kindAndName(pod), kindAndName(pod))
   if (object) return say(`a Pod of ${kindAndName(object)}`, `${kindAndName(object)}的Pod`)

@@ -48,7 +48,8 @@ export function recreatedHookCause(past: Past, { type, objects }: Breach): Detec
 export function regeneratedValueCause(past: Past, { cause }: Breach): DetectedCause | undefined {
   if (cause?.type !== 'wrong-field' || !cause.object || cause.field?.[0] !== 'data') return undefined
   const { object: reference, field } = cause
-  const [before, after] = [past.start, past.world].map((world) => storedObject(storeOf(world), reference))
+  const before = storedObject(storeOf(past.start), reference)
+  const after = storedObject(storeOf(past.world), reference)
   if (!before || !after || jsonEquals(jsonAtPath(before, ...field), jsonAtPath(after, ...field))) return undefined
   const isUpgraded = editsOfUpgrades(past).some(({ object }) => object.metadata.uid === after.metadata.uid)
   const templateFunction =

@@ -106,7 +106,7 @@ const ROUTING_REASONS: readonly unknown[] = ['denied', 'no-route', 'unknown-host
 
 /**
  * Explains the requests that had failed or were slow by the time of the violation. It takes the first cause that the spread names.
- * Failing that, it goes by the reason of the worst stage, and at last looks for an overload.
+ * Failing that, it goes by the reason of the worst stage, and finally looks for an overload.
  */
 export function trafficCause(past: Past, spread: Spread | undefined): DetectedCause | undefined {
   const stage = worstStageOf(spread, past.world.now - past.start.now)
