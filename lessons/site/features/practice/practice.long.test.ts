@@ -14,7 +14,7 @@ import { planReview } from './plan.ts'
 import { answerQuiz } from './quizzes.ts'
 import { addPractice, loadPractice } from './record.ts'
 import { rotatedOptions, variantAfter } from './repetition.ts'
-import { answersTo, dueTasks, nextDueDay } from './schedule.ts'
+import { answersTo, dueTasks, nextDueDay, retention } from './schedule.ts'
 import { resultsOf, skillOfCompetency, skillOfLesson } from './skills.ts'
 
 const chapterOf = (title, ids) => ({ title, pages: ids.map((id) => ({ id, title: id, exercise: id, isLesson: true })) })
@@ -190,6 +190,27 @@ describe('the schedule', () => {
     expect(days[2] - days[1]).toBeGreaterThan(days[1] - days[0])
     expect(days[3] - days[2]).toBeGreaterThan(days[2] - days[1])
     expect(new Set(variants.slice(0, 3)).size).toBe(3)
+  })
+
+  // Only the answers are stored, so a change of these numbers moves the tasks of every learner.
+  test.each([
+    [{ 1: 'failed' }, 1, 0.5518],
+    [{ 1: 'helped' }, 2, 0.7179],
+    [{ 1: 'solved' }, 3, 0.7744],
+    [{ 1: 'solved', 4: 'failed', 5: 'repaired' }, 2, 0.7461],
+    [{ 1: 'solved', 4: 'solved', 18: 'solved' }, 57, 0.9758],
+    [{ 1: 'solved', 4: 'solved', 18: 'solved', 75: 'solved', 271: 'solved' }, 365, 0.9974],
+  ])('after the answers %j by day, a task is due in %i days', (outcomes, interval, retentionAfterTenDays) => {
+    solve('a/one')
+    let lastDay = 0
+    for (const [day, outcome] of Object.entries(outcomes)) {
+      lastDay = Number(day)
+      goTo(lastDay)
+      answer('a/one/fix', outcome)
+    }
+    expect(nextDueDay(learner())).toBe(new Date(2027, 0, lastDay + interval).getTime())
+    goTo(lastDay + 10, 23)
+    expect(retention(answersTo(learner(), 'a/one/fix'), Date.now())).toBeCloseTo(retentionAfterTenDays, 3)
   })
 
   test('a review takes up to five minutes, and mixes lessons', () => {

@@ -2,9 +2,7 @@
  * Stores and restores the answers to a lesson's questions. Choosing reveals the explanation, so only the first try counts.
  * After a day, the question is blank and can be answered again.
  */
-import { addPractice, loadPractice, type QuizAnswer } from './record.ts'
-
-const DAY_MILLIS = 86_400_000
+import { addPractice, DAY_MILLIS, loadPractice, type QuizAnswer } from './record.ts'
 
 const recentAnswers = (lesson: string): readonly QuizAnswer[] =>
   loadPractice().quizzes.filter((answer) => answer.lesson === lesson && Date.now() - answer.at < DAY_MILLIS)

@@ -15,6 +15,8 @@ export type Outcome = (typeof OUTCOMES)[number]
 export const isSolved = ({ outcome }: { readonly outcome: Outcome }): boolean =>
   outcome !== 'failed' && outcome !== 'skipped'
 
+export const DAY_MILLIS = 86_400_000
+
 export interface TaskAnswer {
   readonly task: string
   /** In milliseconds since 1970, like every time here. */

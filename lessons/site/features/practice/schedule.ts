@@ -4,14 +4,33 @@
  * The library ts-fsrs chooses the day. A task comes back soonest after a wrong answer, and earlier than usual if the
  * learner needed a hint or `why`.
  */
-import { type Card, createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs'
+import { dateChrono, defineScheduler, type Grade, Rating } from 'ts-fsrs'
+import { schedulerDesiredRetentionMiddleware, schedulerMonotonicIntervalMiddleware } from 'ts-fsrs/middlewares'
+import { FSRS6_DEFAULT_WEIGHTS, FSRS6Model } from 'ts-fsrs/models/fsrs-6'
 import type { TaskSummary } from '#exercises/review/task.ts'
 import { lessonsOf } from './catalogue.ts'
 import { type Learner, studiedLessons } from './learner.ts'
-import type { Outcome, TaskAnswer } from './record.ts'
+import { DAY_MILLIS, type Outcome, type TaskAnswer } from './record.ts'
 
-/** A task is repeated after days, never within one review. */
-const scheduler = fsrs({ enable_short_term: false, maximum_interval: 365 })
+/**
+ * Only the answers are stored, so another model would move the tasks of every learner. The monotonic middleware gives a
+ * better grade a later day, up to `maximumInterval`.
+ */
+const scheduler = defineScheduler({ model: FSRS6Model, chrono: dateChrono })
+  .use(schedulerDesiredRetentionMiddleware, schedulerMonotonicIntervalMiddleware)
+  .create({
+    config: {
+      weights: FSRS6_DEFAULT_WEIGHTS,
+      desiredRetention: 0.9,
+      maximumInterval: 365,
+      // A task is repeated after days, never within one review.
+      fractionalDays: false,
+      enableShortTerm: false,
+      numRelearningSteps: 0,
+    },
+  })
+
+type Card = ReturnType<typeof scheduler.newCard>
 
 const RATINGS: Readonly<Record<Outcome, Grade>> = {
   solved: Rating.Good,
@@ -26,14 +45,19 @@ export const answersTo = ({ practice }: Learner, task: string): readonly TaskAns
 
 function memoryAfter(answers: readonly TaskAnswer[]): Card | undefined {
   let card: Card | undefined
-  for (const { at, outcome } of answers) card = scheduler.next(card ?? createEmptyCard(at), at, RATINGS[outcome]).card
+  for (const { at, outcome } of answers) {
+    const now = new Date(at)
+    card = scheduler.review({ card: card ?? scheduler.newCard({ now }), grade: RATINGS[outcome], now }).card
+  }
   return card
 }
 
 /** The probability that the learner still knows what was answered. */
 export function retention(answers: readonly TaskAnswer[], now: number): number {
   const card = memoryAfter(answers)
-  return card ? scheduler.retrievability(card, Math.max(now, answers.at(-1)!.at)) : 0
+  if (!card) return 0
+  const wholeDays = Math.floor((now - answers.at(-1)!.at) / DAY_MILLIS)
+  return scheduler.model.forgettingCurve(card, Math.max(0, wholeDays))
 }
 
 /** Local midnight. A task is due for the whole of its day, whatever the hour at which it was answered. */
@@ -57,7 +81,7 @@ export function scheduledTasks(learner: Learner): readonly ScheduledTask[] {
   const lessons = lessonsOf(learner.catalogue).filter(({ id }) => studied.has(id))
   const tasks = lessons.flatMap(({ id }) => learner.catalogue.tasks.filter(({ lesson }) => lesson === id))
   return tasks.map((task) => {
-    const due = memoryAfter(answersTo(learner, task.id))?.due
+    const due = memoryAfter(answersTo(learner, task.id))?.dueAt
     return { task, due: due && startOfDay(due.getTime()) }
   })
 }

@@ -6,6 +6,7 @@ import { type Learner, loadLearner } from '../../features/practice/learner.ts'
 import { NextStepLink } from '../../features/practice/NextStepLink.tsx'
 import { nextStepFor } from '../../features/practice/next-step.ts'
 import { minutesFor, planReview } from '../../features/practice/plan.ts'
+import { DAY_MILLIS } from '../../features/practice/record.ts'
 import { dueTasks, nextDueDay, reviewsOfToday, scheduledTasks, startOfDay } from '../../features/practice/schedule.ts'
 import { PRACTICE_STRINGS } from '../../features/practice/strings.ts'
 import { useLearner } from '../../features/practice/use-download.ts'
@@ -26,8 +27,6 @@ interface SectionProps {
   readonly learner: Learner
   readonly language: Language
 }
-
-const DAY_MILLIS = 86_400_000
 
 /** Such as "tomorrow" or "in 3 days". */
 const dayText = (day: number, now: number, language: Language): string =>
