@@ -6,6 +6,7 @@ import { execFileSync } from 'node:child_process'
 import { hash } from 'node:crypto'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import querystring from 'node:querystring'
 
 const RELEASE = `${(process.env.NODEJS_ORG_MIRROR || 'https://nodejs.org/dist').replace(/\/+$/, '')}/latest-v26.x`
 const TIMEOUT_MILLIS = 300_000
@@ -17,7 +18,13 @@ const ARCHIVE_SUFFIX = isWindows ? `-win-${process.arch}.zip` : `-${process.plat
 const TAR = isWindows ? join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'tar.exe') : 'tar'
 
 async function download(name: string): Promise<Buffer> {
-  const response = await fetch(`${RELEASE}/${name}`, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) })
+  const url = new URL(`${RELEASE}/${name}`)
+  // A mirror's address may contain a login. `fetch` refuses such an address, with an error that would put the password in the log.
+  const login = Buffer.from(querystring.unescape(`${url.username}:${url.password}`)).toString('base64')
+  const headers: Record<string, string> = url.username || url.password ? { authorization: `Basic ${login}` } : {}
+  url.username = ''
+  url.password = ''
+  const response = await fetch(url, { headers, signal: AbortSignal.timeout(TIMEOUT_MILLIS) })
   if (!response.ok) throw new Error(`the request for ${name} got the status ${response.status}`)
   return Buffer.from(await response.arrayBuffer())
 }

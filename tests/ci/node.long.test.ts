@@ -5,6 +5,7 @@ import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node
 import { delimiter, join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { expect, onTestFinished, test } from 'vitest'
+import manifest from '../../package.json' with { type: 'json' }
 import { checkout } from './checkout.ts'
 import { ACTION, folderWith, runAction, runBash } from './runner.ts'
 
@@ -30,23 +31,31 @@ const pathWith = (node: string): string => `${programsIn({ node })}${delimiter}$
 /** In a thread of its own, because `runAction` blocks this one. */
 const FILE_SERVER = `
 const { parentPort, workerData } = require('node:worker_threads')
-const server = require('node:http').createServer(({ url }, response) =>
-  require('node:fs').readFile(workerData + url, (error, body) => response.writeHead(error ? 404 : 200).end(body)),
-)
+const server = require('node:http').createServer(({ url, headers }, response) => {
+  if (headers.authorization !== workerData.authorization) return response.writeHead(401).end()
+  require('node:fs').readFile(workerData.folder + url, (error, body) => response.writeHead(error ? 404 : 200).end(body))
+})
 server.listen(0, '127.0.0.1', () => parentPort.postMessage(server.address().port))
 `
 
-const ARCHIVE = `node-v26.1.0-${process.platform}-${process.arch}.tar.gz`
+/** The action must download the version that the package requires. */
+const MAJOR = manifest.engines.node.replace('>=', '')
+
+const ARCHIVE = `node-v${MAJOR}.1.0-${process.platform}-${process.arch}.tar.gz`
 
 /** Serves a release of Node whose npm prints the Node that it would run on. Returns its address, and the folder of its files. */
-async function mirror(node = NEW_NODE): Promise<{ readonly url: string; readonly release: string }> {
+async function mirror(
+  node = NEW_NODE,
+  authorization?: string,
+): Promise<{ readonly url: string; readonly release: string }> {
   const npm = '#!/bin/sh\necho "npm runs on $(command -v node)"\n'
-  const folder = programsIn({ 'latest-v26.x/node/bin/node': node, 'latest-v26.x/node/bin/npm': npm })
-  const release = join(folder, 'latest-v26.x')
+  const latest = `latest-v${MAJOR}.x`
+  const folder = programsIn({ [`${latest}/node/bin/node`]: node, [`${latest}/node/bin/npm`]: npm })
+  const release = join(folder, latest)
   expect(runBash(`tar -czf ${ARCHIVE} node`, release).status).toBe(0)
   const checksum = hash('sha256', readFileSync(join(release, ARCHIVE)))
   writeFileSync(join(release, 'SHASUMS256.txt'), `00  node-v26.1.0-aix-ppc64.tar.gz\n${checksum}  ${ARCHIVE}\n`)
-  const server = new Worker(FILE_SERVER, { eval: true, workerData: folder })
+  const server = new Worker(FILE_SERVER, { eval: true, workerData: { folder, authorization } })
   onTestFinished(async () => void (await server.terminate()))
   const [port] = await once(server, 'message')
   return { url: `http://127.0.0.1:${port}/`, release }
@@ -91,11 +100,19 @@ test('without one, a job downloads Node once, and later steps keep their own', a
   expect(ACTION.runs.steps.filter(({ uses }) => uses?.startsWith('actions/setup-node'))).toEqual([])
 })
 
+test("a mirror gets the password in its address, and the job's log does not", async () => {
+  const { url } = await mirror(NEW_NODE, `Basic ${btoa('ci:s3cret@')}`)
+  const env = { PATH: pathWith(OLD_NODE), NODEJS_ORG_MIRROR: url.replace('//', '//ci:s3cret%40@') }
+  const { status, log } = runAction(folderWith({}), {}, { actionPath: checkout('first'), env })
+  expect(log).not.toContain('s3cret')
+  expect(status, log).toBe(0)
+})
+
 function failureWith(url: string): string {
   const env = { PATH: pathWith(OLD_NODE), NODEJS_ORG_MIRROR: url }
   const { status, log } = runAction(folderWith({}), {}, { actionPath: checkout('first'), env })
   expect(status).toBe(1)
-  expect(log).toContain('Install Node 26 in an earlier step')
+  expect(log).toContain(`Install Node ${MAJOR} in an earlier step`)
   return log
 }
 
