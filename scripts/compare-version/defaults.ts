@@ -95,6 +95,5 @@ export const compareDefaults = (readReal: Read, readSimulated: Read): readonly D
   TOPICS.map(({ topic, source, factsOf }) => {
     const real = new Set(factsOf(readReal))
     const simulated = new Set(factsOf(readSimulated))
-    const onlyReal = [...real].filter((fact) => !simulated.has(fact))
-    return { topic, source, onlyReal, onlySimulated: [...simulated].filter((fact) => !real.has(fact)) }
+    return { topic, source, onlyReal: [...real.difference(simulated)], onlySimulated: [...simulated.difference(real)] }
   })

@@ -9,7 +9,7 @@ const IGNORED = [
 
 /** Takes the output of `git grep --null`. BusyBox has tags that look like versions of Kubernetes. */
 export function countMentions(grepOutput: string, series: string): ReadonlyMap<string, number> {
-  const mention = new RegExp(`(?<![\\d.]|busybox:|BusyBox v)${series.replace('.', '\\.')}(?!\\d)`)
+  const mention = new RegExp(`(?<![\\d.]|busybox:|BusyBox v)${RegExp.escape(series)}(?!\\d)`)
   const counts = new Map<string, number>()
   for (const line of grepOutput.split('\n')) {
     const [file = '', text = ''] = line.split('\0')
