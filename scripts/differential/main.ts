@@ -65,7 +65,7 @@ function readRecordings(paths: readonly string[]): readonly [Suite, NamedRecordi
   return [suite, found]
 }
 
-/** Its version gives way to that of the cluster on which it runs. */
+/** A recording that has yet to run. Before it does, `withServerVersion` replaces its version with that of the real cluster. */
 const withoutRuns = (history: unknown): Recording => ({ history, runs: [], kubernetesVersion: KUBERNETES_VERSION })
 
 function selectRecordings(flags: Flags, paths: readonly string[]): readonly [Suite, NamedRecordings] {
