@@ -14,6 +14,7 @@ import { checkConditionalRule, type ProgramHarm } from '../findings/checks/check
 import { conditionClause, triedProgramsLine } from '../findings/checks/program-wording.ts'
 import { describeStepCause } from '../findings/checks/step-cause.ts'
 import { type UndecidedReason, undecidedClause } from '../findings/checks/undecided-wording.ts'
+import type { LeftOutCause } from '../findings/checks/unmodelled.ts'
 import { causeUnder, createFinding } from '../findings/rule.ts'
 import type { CheckOutcome } from '../model/results/check-result.ts'
 import { adviseOnRun } from './adviser.ts'
@@ -29,11 +30,15 @@ import { stepError } from './run/failure.ts'
 import { emptySearchResult } from './search/result.ts'
 import { checksForEachValue } from './search-each-value.ts'
 import { withLuckyRequests } from './verdicts/lucky-requests.ts'
-import { judgeSearch, type Verdicts } from './verdicts/verdicts.ts'
+import { type JudgedSearch, judgeSearch } from './verdicts/verdicts.ts'
 import { withWarnedVerdicts } from './warned-verdicts.ts'
 
 /** Explains the run as any other counterexample, and tries its fixes with the same programs. */
-function judgeFailedRun(searched: SearchedCheck, { facts, check, placed }: ProgramFailure, run: CheckRun): Verdicts {
+function judgeFailedRun(
+  searched: SearchedCheck,
+  { facts, check, placed }: ProgramFailure,
+  run: CheckRun,
+): JudgedSearch {
   const { inputs, manifests, locate } = searched
   // If the failure needs a special placement of the Pods, no fix is tried. Its replay would install the manifests again, lose that
   // placement, and pass for that reason alone.
@@ -64,6 +69,13 @@ function harmOf(searched: SearchedCheck, failure: ProgramFailure): ProgramHarm |
   if (searched.options.isVerdictsOnly) return undefined
   const cause = causeUnder(checkBrokenRule, judgeFailedRun(searched, failure, run).findings[0]!)
   return cause?.type === 'expectation-violated' ? cause : undefined
+}
+
+/** A slower program fails without its probe, for example, but that proves nothing if the simulation has left the probe out. */
+function leftOutCauseOfFailure(searched: SearchedCheck, failure: ProgramFailure): LeftOutCause | undefined {
+  if (!failure.run || searched.deployed.setup.leftOutFields.length === 0) return undefined
+  const withoutTrials = { ...searched, options: { ...searched.options, skipsFixTrials: true } }
+  return judgeFailedRun(withoutTrials, failure, failure.run).leftOutCause
 }
 
 function withConditions(outcome: CheckOutcome, searched: SearchedCheck, dependence: ProgramDependence): CheckOutcome {
@@ -153,6 +165,12 @@ function withConditionalVerdicts(
   const checks = checksForEachValue(searched.check, searched.deployed)
   const { dependences, undecided } = searchPrograms(programs, checks, held)
   for (const dependence of dependences) {
+    const leftOutCause = leftOutCauseOfFailure(searched, dependence.failure)
+    if (leftOutCause) {
+      for (const expectation of dependence.expectations)
+        result = withUndecidedRun(result, searched, expectation, leftOutCause)
+      continue
+    }
     const withDependence = dependence.conditions.length > 0 ? withConditions : withCounterexample
     result = withDependence(result, searched, dependence)
   }

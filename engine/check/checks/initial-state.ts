@@ -78,6 +78,7 @@ export const initialStateOf = memoize((deployed: WithReleases): InitialState => 
     assumesLocalStorage: localStorageAssumptions(deployed).length > 0,
     guessedVolumeScopes: guessedVolumeScopesOf(deployed),
     hasInferredNodes: deployed.hasInferredNodes,
+    leftOutFields: deployed.setup.leftOutFields,
     assumed: assumedStateOf(deployed.setup),
   }
 })

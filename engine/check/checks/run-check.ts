@@ -132,7 +132,7 @@ function judgeAndRecord(
     recorded ??= recordPlan(setting, plan).recorded
     return { ...verdicts, playbacks: [{ plan, origin: result.failure!.origin!, run: shown(recorded) }] }
   }
-  const verdicts = judgeSearch({
+  const { leftOutCause: _, ...verdicts } = judgeSearch({
     ...context,
     beforeAdvice(early) {
       if (check.alreadyBroken?.length || options.skipsFixTrials) return

@@ -10,6 +10,7 @@ import type { Timed } from '../../../search/plan.ts'
 import type { Run } from '../../../search/runner.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { MovedVolume, ProgramGap, UnmodelledDependency } from '../../findings/checks/unmodelled.ts'
+import type { LeftOutField } from '../../model/objects/left-out-field.ts'
 import type { ToleratedFailure } from '../../model/results/check-result.ts'
 import type { ViolationExplanation } from '../explain/explanation.ts'
 import type { CheckFile, CommandStep, Step, WaitStep } from '../file/check-file.ts'
@@ -43,6 +44,7 @@ export interface InitialState extends Snapshot {
   /** kubefold chose the nodes, and so their zones. */
   readonly hasInferredNodes?: boolean
   readonly capacityGuesses?: CapacityGuesses | undefined
+  readonly leftOutFields?: readonly LeftOutField[]
 }
 
 /**

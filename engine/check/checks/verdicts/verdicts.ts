@@ -20,6 +20,7 @@ import {
 import { checkStepFailedRule } from '../../findings/checks/check-step-failed.ts'
 import type { RunReproduction } from '../../findings/checks/check-wording.ts'
 import { type InvalidCheckCause, invalidCheckRule } from '../../findings/checks/invalid-check.ts'
+import { describeUnmodelled, type LeftOutCause } from '../../findings/checks/unmodelled.ts'
 import type { ViolationAdvice } from '../../findings/checks/violation-advice.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { Finding } from '../../model/findings/finding.ts'
@@ -42,6 +43,7 @@ import { runPlanOf } from '../search/progress.ts'
 import type { FailedRun } from '../search/result.ts'
 import { allStepsOf, reproduce, stepsText, violationLengthOf } from './counterexample.ts'
 import { evidenceFor, type FinishedSearch, unmatchedReferences } from './evidence/evidence.ts'
+import { leftOutCauseOf } from './left-out-cause.ts'
 import { locatedCause, locatedViolationsOf, violatingObjectOf } from './located-violations.ts'
 import { timelineLines } from './timeline/timeline.ts'
 
@@ -50,6 +52,9 @@ export type Verdicts = Pick<
   CheckResult,
   'expectations' | 'findings' | 'faultBounds' | 'counterexample' | 'playbacks' | 'shared' | 'traffic' | 'series'
 >
+
+/** `leftOutCause` is set if a run has failed, and has decided nothing because the simulation lacks a field. */
+export type JudgedSearch = Verdicts & { readonly leftOutCause?: LeftOutCause }
 
 export interface VerdictContext extends FinishedSearch {
   readonly locate: LocateInCheck
@@ -123,13 +128,31 @@ function judgeFailedStep(context: VerdictContext, failure: FailedRun, error: Ste
   }
 }
 
+/** The violation may not occur with the whole manifests, so it breaks nothing, and gets neither a cause nor advice. */
+function judgeLeftOutCause(
+  context: VerdictContext,
+  verdicts: readonly ExpectationResult[],
+  expectation: Expectation,
+  leftOutCause: LeftOutCause,
+): JudgedSearch {
+  const dependency = describeUnmodelled(leftOutCause)
+  const untested: UntestedCause = { type: 'not-modelled', dependency, expectationName: expectation.name }
+  const undecided = verdictOf(expectation, 'undecided', dependency.message)
+  return {
+    expectations: verdicts.map((one, index) => (context.check.expect[index] === expectation ? undecided : one)),
+    findings: [createFinding(checkInconclusiveRule, context.locate(expectation.path), untested)],
+    leftOutCause,
+  }
+}
+
 /**
  * Turns a failed run into verdicts, a counterexample, and one finding with its story and cause. Advice is added unless the mistake seems to
  * be in the Check itself. With `isVerdictsOnly`, only the verdicts are returned.
  */
-function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
+function judgeViolation(context: VerdictContext, failure: FailedRun): JudgedSearch {
   const expectations = verdictsAfterFailure(context, failure, 'the search stopped at another violation')
-  if (context.isVerdictsOnly) return { expectations, findings: [] }
+  // If a field was left out, even the verdict depends on the cause.
+  if (context.isVerdictsOnly && !context.initial.leftOutFields?.length) return { expectations, findings: [] }
   // A command that did not finish, or whose selector matched nothing, may explain the violation.
   const ineffective = failure.run.problems.find(({ kind }) => kind === 'unfinished' || kind === 'no match')
   const reproduced = reproduce(failure, context.recordsSeries)
@@ -139,6 +162,9 @@ function judgeViolation(context: VerdictContext, failure: FailedRun): Verdicts {
   const { explanation } = violation
   const violations = locatedViolationsOf(violation, context.manifests)
   const story = tellStory(past, { violation, spread })
+  const leftOutCause = leftOutCauseOf(context.initial, violation, story.runCause!)
+  if (leftOutCause) return judgeLeftOutCause(context, expectations, expectation, leftOutCause)
+  if (context.isVerdictsOnly) return { expectations, findings: [] }
   const cause: CheckBrokenCause = {
     type: 'expectation-violated',
     expectationName: expectation.name,
@@ -283,7 +309,7 @@ function judgeWithoutFailure(context: VerdictContext): Verdicts {
   }
 }
 
-export function judgeSearch(context: VerdictContext): Verdicts {
+export function judgeSearch(context: VerdictContext): JudgedSearch {
   const { failure } = context.result
   if (!failure) return judgeWithoutFailure(context)
   const error = stepError(failure.run)

@@ -109,6 +109,7 @@ export function planCluster(
     assumptions: [],
     placeholders: [...shared],
     substitutes: new Map(),
+    leftOutFields: [],
     assumedWebhooks: [],
     expectedToFail: new Set(),
     lacking: new Map(),

@@ -34,15 +34,22 @@ interface Union {
   readonly replacement?: JsonValue
   /** It gives a container variables or files. */
   readonly isInput?: true
+  /** See `LeftOutField`. */
+  readonly relatedFields?: readonly string[]
 }
+
+/** Together, these decide when a container gets requests, and when it is restarted. */
+const START_FIELDS: readonly string[] = ['startupProbe', 'readinessProbe', 'livenessProbe', 'minReadySeconds']
 
 const UNIONS: readonly Union[] = [
   { path: /\.projected\.sources\.\d+$/, replacement: { downwardAPI: {} }, isInput: true },
   { path: /\.volumes\.\d+$/, settings: /^name$/, isInput: true },
   { path: /\.env\.\d+\.valueFrom$/, isInput: true },
   { path: /\.envFrom\.\d+$/, settings: /^prefix$/, isInput: true },
-  { path: /\.lifecycle\.(preStop|postStart)$/ },
-  { path: /\.(liveness|readiness|startup)Probe$/, settings: /(Seconds|Threshold)$/ },
+  { path: /\.lifecycle\.preStop$/, relatedFields: ['lifecycle', 'terminationGracePeriodSeconds'] },
+  // A container is not probed, and so not ready, until this hook has ended.
+  { path: /\.lifecycle\.postStart$/, relatedFields: START_FIELDS },
+  { path: /\.(liveness|readiness|startup)Probe$/, settings: /(Seconds|Threshold)$/, relatedFields: START_FIELDS },
 ]
 
 const unionAround = (path: FieldPath): Union | undefined =>
@@ -50,6 +57,9 @@ const unionAround = (path: FieldPath): Union | undefined =>
 
 /** Whether the field is a source of variables or files, without which the real program may not start. */
 export const isContainerInput = (path: FieldPath): boolean => unionAround(path)?.isInput === true
+
+/** The names of the other fields that may get the blame if this one is left out. */
+export const fieldsRelatedTo = (path: FieldPath): readonly string[] => unionAround(path)?.relatedFields ?? []
 
 function withValidUnion(object: JsonObject, removed: FieldPath): JsonObject {
   const union = unionAround(removed)

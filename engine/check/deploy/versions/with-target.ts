@@ -16,7 +16,8 @@ import type { TargetVersion } from '../../model/applications/target-version.ts'
 import type { Finding } from '../../model/findings/finding.ts'
 import { withDoubts } from '../../model/findings/grade.ts'
 import type { Assumption } from '../../model/objects/assumption.ts'
-import { type FieldPath, pathText, titleOf } from '../../model/objects/identity.ts'
+import { type FieldPath, titleOf } from '../../model/objects/identity.ts'
+import { leftOutFieldText } from '../../model/objects/left-out-field.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { dropsUnknownFields } from '../../model/objects/unknown-fields.ts'
 import { isAvailableIn } from '../../model/versions/availability.ts'
@@ -29,7 +30,7 @@ import {
 } from '../../model/versions/kubernetes-version.ts'
 import { type Compatibility, compatibilityOf, type TargetCluster } from './compatibility.ts'
 import { explainForVersion, withGateHint, withNewerClusterDoubts, withVersionHints } from './explain.ts'
-import { isContainerInput } from './leave-out.ts'
+import { fieldsRelatedTo, isContainerInput } from './leave-out.ts'
 
 const rejectsManifest = ({ severity }: Finding): boolean => severity === 'error'
 
@@ -37,8 +38,9 @@ const rejectsManifest = ({ severity }: Finding): boolean => severity === 'error'
 type Judge = (manifest: Manifest, ignoresUnknownFields: boolean) => Compatibility
 
 const leftOutAssumption = (manifest: Manifest, path: FieldPath, message: string): Assumption => ({
+  type: 'left-out',
   topic: 'behavior',
-  subject: path.length > 0 ? `${pathText(path)} of ${titleOf(manifest)}` : titleOf(manifest),
+  subject: leftOutFieldText({ object: titleOf(manifest), path }),
   message,
   place: manifest.placeOf(path.map(String)),
 })
@@ -56,8 +58,12 @@ function planInput(setup: ClusterSetup, manifest: Manifest, judge: Judge, whenLe
   const rejections = findings.filter(rejectsManifest)
   setup.findings.push(...findings.filter((finding) => !rejectsManifest(finding)))
   const message = manifest.origin ? LEFT_OUT_OF_UNCHECKED : whenLeftOut
-  if (rejections.length === 0)
-    setup.assumptions.push(...leftOut.map((path) => leftOutAssumption(manifest, path, message)))
+  if (rejections.length === 0) {
+    for (const path of leftOut) {
+      setup.assumptions.push(leftOutAssumption(manifest, path, message))
+      setup.leftOutFields.push({ object: titleOf(manifest), path, relatedFields: fieldsRelatedTo(path) })
+    }
+  }
   if (leftOut.some(isContainerInput)) setup.usingPlaceholders.add(manifest)
   const object = simulated ?? manifest.object
   if (rejections.length > 0) setup.substitutes.set(manifest, { object, validated: object, rejections })

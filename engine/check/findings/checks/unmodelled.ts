@@ -37,6 +37,13 @@ export interface MovedVolume {
   readonly from: string
 }
 
+/** A run has failed, and the cause may be that the simulation lacks this field. */
+export interface LeftOutCause {
+  readonly type: 'left-out-field'
+  /** The field with its object, as `leftOutFieldText` gives it. */
+  readonly subject: string
+}
+
 /** What a run left untried, so that an expectation could not have broken. */
 type UnexercisedDependency =
   | AssumedMemory
@@ -53,6 +60,7 @@ export type UnmodelledDependency =
   /** `judge` is a policy engine, or the name of a webhook. */
   | { readonly type: 'external-admission'; readonly judge: string }
   | ProgramGap
+  | LeftOutCause
   | { readonly type: 'terminating-pods' }
   | { readonly type: 'spared-pod'; readonly workload: string }
   | { readonly type: 'uncovered-state'; readonly omission: string }
@@ -103,6 +111,11 @@ export function describeUnmodelled(dependency: UnmodelledDependency): CheckProbl
       return checkProblemText(
         `a command of ${dependency.workload} could not run, because ${dependency.notice}`,
         'Give its image a rule under "images", so that a stand-in takes the place of the program.',
+      )
+    case 'left-out-field':
+      return checkProblemText(
+        `a run failed, but ${dependency.subject} was left out of the simulation, and may prevent that`,
+        'Test this in a real cluster, or check a variant of the manifests that does without that field.',
       )
     case 'duration-ends-early':
       return checkProblemText(

@@ -5,6 +5,7 @@ import type { Finding } from '../findings/finding.ts'
 import type { Substitute } from '../objects/applied-manifest.ts'
 import type { Assumption } from '../objects/assumption.ts'
 import type { ManifestIndex } from '../objects/inventory.ts'
+import type { LeftOutField } from '../objects/left-out-field.ts'
 import type { Manifest } from '../objects/manifest.ts'
 import type { UnknownFieldPolicy } from '../objects/unknown-fields.ts'
 import type { KnownPresence } from './cluster-listing.ts'
@@ -29,6 +30,8 @@ export interface ClusterSetup extends KnownPresence {
   readonly placeholders: Manifest[]
   /** What is stored in place of each manifest that the simulation cannot run as written. */
   readonly substitutes: Map<Manifest, Substitute>
+  /** What the substitutes lack because only the user's Kubernetes version has it. */
+  readonly leftOutFields: LeftOutField[]
   /** The backends of the admission webhooks that are assumed to admit every object. */
   readonly assumedWebhooks: WebhookClientConfig[]
   /** Manifests that an error already explains. They are not expected to become ready. */

@@ -19,6 +19,8 @@ export type AssumptionType =
   | 'inferred-nodes'
   /** A dump has no object of the kind, so the object of the new revision is taken to be running. */
   | 'kind-not-in-dump'
+  /** The user's cluster has the field or the kind, and the simulation ran without it. */
+  | 'left-out'
   /** A kustomization was built without load restrictions. */
   | 'reads-outside-root'
   | 'sops-encrypted'

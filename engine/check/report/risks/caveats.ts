@@ -21,11 +21,17 @@ export function notReadyLines({ findings }: RiskReport, limit = Infinity): reado
   return firstLines(lines, limit, 'such finding')
 }
 
-/** What this search has left out. `limit` applies to the notes of the model. */
+const leftOutLines = ({ assumptions }: RiskReport): readonly string[] =>
+  assumptions
+    .filter(({ type }) => type === 'left-out')
+    .map(({ subject }) => `Not tested: ${onOneLine(subject)}, because the simulation lacks it.`)
+
+/** What this search has left out. `limit` applies to the fields that the simulation lacks, and to the notes of the model. */
 export function coverageGapLines(report: RiskReport, limit: number): readonly string[] {
   const { untriedExperiments: untried, model } = report
   return [
     untried > 0 ? `Not tried: ${counted(untried, 'experiment')}, because the time ran out.` : '',
+    ...firstLines(leftOutLines(report), limit, 'such field'),
     ...firstLines(model.notes.map(sentence), limit, 'note'),
   ].filter(Boolean)
 }

@@ -2,6 +2,7 @@
 import { podsByWorkload } from '../../../cluster/pod-workloads.ts'
 import { unique } from '../../../std/lists.ts'
 import { titleOf } from '../../model/objects/identity.ts'
+import { leftOutFieldBehind, leftOutFieldText } from '../../model/objects/left-out-field.ts'
 import type { Suspect, Watch } from '../experiment/experiment.ts'
 import { failingPathOf, UNKNOWN_CAUSE } from '../experiment/general/complete.ts'
 import { guessBehindHang, guessBehindWait, loadsAssumedNodes } from './guesses.ts'
@@ -16,6 +17,14 @@ export interface JudgedSighting extends Sighting {
   /** `workload`, and those through which requests failed. */
   readonly sufferers: readonly string[]
   readonly role: Role
+}
+
+/** The suspects were found in a simulation without the fields that it lacks, so one that blames such a field may be wrong. */
+function guessByLeftOutField(suspects: readonly Suspect[], { deployed }: Measured): string | undefined {
+  const [leftOut] = suspects.flatMap(
+    ({ manifest, field }) => leftOutFieldBehind(deployed.setup.leftOutFields, titleOf(manifest), field) ?? [],
+  )
+  return leftOut && `${leftOutFieldText(leftOut)} was left out of the simulation`
 }
 
 function guessOf(
@@ -78,7 +87,7 @@ export function sightingsOf(
       isGeneral: watch.isGeneral === true,
       isOfRequests,
       isCovered,
-      guess: watched.guess ?? guessOf(watch, watched, suspects, measured),
+      guess: watched.guess ?? guessByLeftOutField(suspects, measured) ?? guessOf(watch, watched, suspects, measured),
     }
   })
   return all.map((one) => ({ ...one, role: roleOf(one, all, experiment.condition !== undefined) }))

@@ -1,0 +1,39 @@
+/**
+ * A field of a manifest that the user's cluster has and the simulation lacks, so that the simulation runs without it.
+ *
+ * Suppose that a readiness probe uses a kind of action from a newer Kubernetes. The simulated Pod then has no probe, and loses requests
+ * while it starts. That harm says nothing about the real Pod, so risks and Checks ask `leftOutFieldBehind` before they blame a field.
+ */
+import { type FieldPath, hasPathPrefix, pathText } from './identity.ts'
+
+export interface LeftOutField {
+  /** The title of its object, such as `Deployment shop/web`. */
+  readonly object: string
+  /** The empty path stands for the whole object. */
+  readonly path: FieldPath
+  /** The names of other fields of the object that may get the blame for its absence, as the liveness probe does for a startup probe. */
+  readonly relatedFields: readonly string[]
+}
+
+/** For example, `spec.scheduling of Deployment shop/web`. */
+export const leftOutFieldText = ({ object, path }: Pick<LeftOutField, 'object' | 'path'>): string =>
+  path.length > 0 ? `${pathText(path)} of ${object}` : object
+
+/**
+ * Returns the left-out field whose absence may be the real cause of a harm.
+ * @param object The title of the object that gets the blame.
+ * @param field The field that gets the blame. It is empty if the cause names none, and any left-out field of the object then counts.
+ */
+export function leftOutFieldBehind(
+  leftOut: readonly LeftOutField[],
+  object: string,
+  field: FieldPath,
+): LeftOutField | undefined {
+  const blamed = field.map(String)
+  return leftOut.find((candidate) => {
+    if (candidate.object !== object) return false
+    const path = candidate.path.map(String)
+    const overlaps = hasPathPrefix(path, blamed) || hasPathPrefix(blamed, path)
+    return overlaps || blamed.some((step) => candidate.relatedFields.includes(step))
+  })
+}
