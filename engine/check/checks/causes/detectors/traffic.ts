@@ -7,20 +7,20 @@
  */
 
 import type { IncidentCause } from '../../../../diagnosis/outages/outage.ts'
-import type { RequestStage } from '../../../../diagnosis/outages/traffic/stages.ts'
+import type { RequestStage, WorkloadStage } from '../../../../diagnosis/outages/traffic/stages.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { Spread } from '../../../findings/checks/failure-spread.ts'
 import { workloadOfObject } from '../../run/pod-workload.ts'
 import { blockedProxyCause } from '../breaches/blocked-proxy.ts'
 import { denialCause } from '../breaches/connections.ts'
-import { containerField, fieldOf } from '../words/causes.ts'
-import { type DetectedCause, detected, likely, precededBy } from '../words/detected-cause.ts'
+import { containerField, fieldOf, type ObjectField } from '../words/causes.ts'
+import { type DetectedCause, detected, likely, precededBy, reasonsOfBoth } from '../words/detected-cause.ts'
 import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Past } from '../words/model.ts'
 import { podsOfWorkloads, servingPods } from '../words/pods.ts'
 import { objectsTitled } from '../words/requests.ts'
 import { excessLossCause } from './losses.ts'
-import { outageCause } from './outages.ts'
+import { knownCause, outageCause } from './outages.ts'
 import { untestedReleaseCause } from './probes.ts'
 import { abortedRequestsCause } from './programs.ts'
 import { brokenAutoscalerCause, idleAutoscalerCause, unmatchedBudgetCause } from './safeguards.ts'
@@ -135,23 +135,56 @@ export function trafficCause(past: Past, spread: Spread | undefined): DetectedCa
   )
 }
 
+type ProbeStage = Extract<WorkloadStage, { readonly type: 'probe-failed' }>
+
 /**
- * Explains a probe that failed in a container which had started well. Only the traffic shows why: either the probe calls another server,
- * or the server was too slow for the probe's `timeoutSeconds`.
+ * Explains a probe that waited behind the requests of its own server, because all workers were busy. If those workers were themselves
+ * waiting for another server, that is said first.
  */
-export function slowProbeCause(
-  { start, world, workloads }: Past,
-  spread: Spread | undefined,
+function queuedProbeCause(
+  past: Past,
+  spread: Spread,
+  stage: ProbeStage,
+  blamed: ObjectField,
 ): DetectedCause | undefined {
-  const stage = spread?.stages.find(({ type, at }) => type === 'probe-failed' && at <= world.now - start.now)
-  if (stage?.type !== 'probe-failed' || !stage.cause) return undefined
+  const { probe, container } = stage
+  const queued = knownCause(past.world, { type: 'probe-waits-for-workers', probe, container }, blamed)
+  const overload = spread.stages
+    .filter((other) => other.type === 'requests')
+    .find(({ cause }) => cause.reason === 'workers-busy' && cause.subject === stage.workload)
+  const dependency = slowDependencyCause(past, overload)
+  return queued && { ...queued, ...reasonsOfBoth(dependency, queued) }
+}
+
+/**
+ * Explains a probe that failed in a container which had started well. Only the traffic shows why: the probe calls another server, its own
+ * server is overloaded, or that server was too slow for the probe's `timeoutSeconds`. Under load, several probes fail within seconds, in an
+ * order that depends on the seed. One that restarts the container does more harm than the readiness probe, and so gets the blame.
+ */
+export function slowProbeCause(past: Past, spread: Spread | undefined): DetectedCause | undefined {
+  const { start, world, workloads } = past
+  const failedProbes = (spread?.stages ?? [])
+    .filter((one) => one.type === 'probe-failed')
+    .filter(({ at }) => at <= world.now - start.now)
+  const stage = failedProbes.find(({ probe }) => probe !== 'readiness') ?? failedProbes[0]
+  if (!spread || !stage?.cause) return undefined
   const pod = podsOfWorkloads(world, workloads).find((one) => workloadOfObject(world, one) === stage.workload)
   const container = pod?.spec.containers.find(({ name }) => name === (stage.container ?? name))
   if (!pod || !container) return undefined
-  const dependent = spread?.causes.find(({ cause }) => cause.type === 'probe-calls-dependency')
-  if (dependent || stage.cause.via?.length || stage.cause.reason !== 'slow-server') return outageCause(world, dependent)
+  const dependent = spread.causes.find(({ cause }) => cause.type === 'probe-calls-dependency')
+  if (dependent || stage.cause.via?.length) return outageCause(world, dependent)
   const probe = `${stage.probe}Probe` as const
-  const blamed = containerField(world, pod, container, probe, 'timeoutSeconds')
-  const timeout = { container: container.name, probe, seconds: container[probe]?.timeoutSeconds ?? 1 }
-  return causeOfChain(world, [{ cause: { type: 'probe-times-out', ...timeout }, ...blamed, evidence: [] }])
+  switch (stage.cause.reason) {
+    case 'workers-busy':
+      return queuedProbeCause(past, spread, stage, containerField(world, pod, container, probe))
+    case 'cpu-saturated':
+      return trafficCause(past, spread)
+    case 'slow-server': {
+      const blamed = containerField(world, pod, container, probe, 'timeoutSeconds')
+      const timeout = { container: container.name, probe, seconds: container[probe]?.timeoutSeconds ?? 1 }
+      return causeOfChain(world, [{ cause: { type: 'probe-times-out', ...timeout }, ...blamed, evidence: [] }])
+    }
+    default:
+      return undefined
+  }
 }

@@ -164,3 +164,40 @@ test('a CronJob that replaces its own running Job is blamed', () => {
   const succeeds = { eventually: 'jobs.exists(j, has(j.status.succeeded))', within: '4m' }
   expect(causeOf({ expect: [succeeds] }, [cronJob]).type).toBe('job-replaced')
 })
+
+const NO_RESTART = [{ never: "pods.labelled('app=web').exists(p, p.status.containerStatuses[0].restartCount > 0)" }]
+const HEALTH = { httpGet: { path: '/healthz', port: 80 } }
+const LIVE = { readinessProbe: HEALTH, livenessProbe: HEALTH }
+const USERS = [{ name: 'users', url: 'http://web/', rate: '100/s' }]
+
+test.each([1, 2, 3, 4, 5])('a probe that waits for busy workers is not blamed on the program (seed %i)', (seed) => {
+  const db = JSON.parse(JSON.stringify(web()).replaceAll('web', 'db'))
+  const spec = {
+    images: [
+      { match: 'registry.example/web', concurrency: 20, paths: { '/': { calls: ['http://db/'] }, '/healthz': {} } },
+      { match: 'registry.example/db', request: { latency: '5ms' } },
+    ],
+    traffic: USERS,
+    steps: [{ image: 'registry.example/db', request: { latency: '2s' } }],
+    duration: '2m',
+    expect: NO_RESTART,
+  }
+  const plan = { ...PLAN, seed }
+  const source = sourceOf(spec, [...web({ replicas: 2, container: LIVE }), ...db])
+  const { type, sentence } = recordPlan(deploySource(source, plan, {}), plan).cause
+  expect(type, sentence.en).toBe('probe-waits-for-workers')
+  expect(sentence.en).toMatch(/wait for Deployment `db`, which is slow.* The `livenessProbe`/)
+})
+
+test('a probe that fails for lack of CPU is not blamed on the program', () => {
+  const spec = {
+    images: [{ match: 'registry.example/web', request: { cpu: '1ms' } }],
+    traffic: USERS,
+    steps: [{ image: 'registry.example/web', request: { cpu: '50ms' } }],
+    duration: '2m',
+    expect: NO_RESTART,
+  }
+  const container = { ...LIVE, resources: { limits: { cpu: '500m' } } }
+  const { type, sentence } = causeOf(spec, web({ replicas: 2, container }))
+  expect(type, sentence.en).toBe('too-little-capacity')
+})
