@@ -6,14 +6,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { cluster } from '../index.ts'
+import { KUBERNETES_VERSION } from '../std/kubernetes-version.ts'
 
 const { files, printed } = JSON.parse(readFileSync(join(import.meta.dirname, 'testdata/charts.json'), 'utf8')) as {
   readonly files: Readonly<Record<string, string>>
   readonly printed: Readonly<Record<string, string>>
 }
-
-/** The version of Kubernetes that this release of Helm assumes. A later `--kube-version` of a case overrides it. */
-const RECORDED_DEFAULT = '--kube-version 1.36.0'
 
 /** The terminal does not preserve trailing spaces. */
 const lines = (text: string): readonly string[] => text.split('\n').map((line) => line.trimEnd())
@@ -24,7 +22,7 @@ test('renders complete charts like Helm', () => {
   expect(cases.length).toBeGreaterThan(10)
   for (const [line, expected] of cases) {
     const words = line.split(' ').map((word) => `'${word}'`)
-    const { out, err } = run(`helm template ${RECORDED_DEFAULT} ${words.join(' ')}`)
+    const { out, err } = run(`helm template ${words.join(' ')}`)
     expect([line, ...lines((out + err).trimEnd())]).toEqual([line, ...lines(expected.trimEnd())])
   }
 })
@@ -40,4 +38,18 @@ test('a hook with the policy hook-succeeded stays until the later hooks of its e
   const { run } = cluster({ nodes: 1, files: chart })
   expect(run('helm install a ./a').out).toContain('STATUS: deployed')
   expect(run('kubectl get serviceaccount setup').err).toContain('NotFound')
+})
+
+test('assumes the Kubernetes version of its own release, unless it asks the cluster', () => {
+  const { run } = cluster({
+    nodes: 1,
+    files: {
+      'c/Chart.yaml': '{apiVersion: v2, name: c, version: 1.0.0}',
+      'c/templates/a.yaml':
+        'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  seen: {{ .Capabilities.KubeVersion.Version }} {{ .Capabilities.HelmVersion.KubeClientVersion }}\n',
+    },
+  })
+  expect(run('helm version').out).toMatch(/Version:"v4\.2\.0".*KubeClientVersion:"v1\.36"/)
+  expect(run('helm template c').out).toContain('seen: v1.36.0 v1.36')
+  expect(run('helm install r ./c && helm get manifest r').out).toContain(`seen: ${KUBERNETES_VERSION} v1.36`)
 })

@@ -19,7 +19,6 @@ import { suggestions } from '../kubectl/suggest.ts'
 import { catchTemplateError, catchTemplateOrLimitError, fail, isTemplateError } from '../lang/go-template/errors.ts'
 import { optionError, subcommandError } from '../shell/options/not-modelled.ts'
 import { goQuote } from '../std/go-text.ts'
-import { KUBERNETES_SERIES } from '../std/kubernetes-version.ts'
 import { raiseRefusal } from '../std/notice.ts'
 import { getOwn } from '../std/own.ts'
 import type { ActionState } from './action.ts'
@@ -29,15 +28,14 @@ import { RELEASE_COMMANDS } from './commands/releases.ts'
 import type { HelmCommand, HelmContext, HelmContinuation } from './context.ts'
 import { CONNECTION_NAMES, GLOBAL_FLAGS } from './flags.ts'
 import { helpText } from './help.ts'
-
-const VERSION = 'v4.2.0'
+import { HELM_VERSION, KUBE_CLIENT_VERSION } from './version.ts'
 
 const version = ({ flags, session }: HelmContext): void =>
   writeStdout(
     session,
     flags.on('short')
-      ? `${VERSION}\n`
-      : `version.BuildInfo{Version:"${VERSION}", GitCommit:"", GitTreeState:"clean", GoVersion:"go1.26.3", KubeClientVersion:"v${KUBERNETES_SERIES}"}\n`,
+      ? `${HELM_VERSION}\n`
+      : `version.BuildInfo{Version:"${HELM_VERSION}", GitCommit:"", GitTreeState:"clean", GoVersion:"go1.26.3", KubeClientVersion:"${KUBE_CLIENT_VERSION}"}\n`,
   )
 
 function environment({ args, session, flags }: HelmContext): void {
@@ -141,7 +139,7 @@ function prepareCommand(argv: readonly string[], client: Client): readonly [Helm
     flags: connectionFlags(line.values),
     output: emptyOutput(),
     state: {},
-    agent: `Helm/${VERSION.slice(1)}`,
+    agent: `Helm/${HELM_VERSION.slice(1)}`,
   }
   for (const name of line.provided.filter((given) => flags[given]?.deprecated))
     session.output.err += `Flag --${name} has been deprecated, ${flags[name]!.deprecated}\n`

@@ -10,7 +10,6 @@ import { readFile } from '../kubectl/paths.ts'
 import { functions } from '../lang/go-template/call.ts'
 import { catchTemplateError, fail, isTemplateError, rejectInput } from '../lang/go-template/errors.ts'
 import { isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../lang/go-template/values.ts'
-import { KUBERNETES_SERIES } from '../std/kubernetes-version.ts'
 import { parseStandardJson } from '../std/standard-json.ts'
 import { type Chart, type Files, readValues } from './chart/chart.ts'
 import { mergeMaps, type Table } from './chart/coalesce.ts'
@@ -23,6 +22,7 @@ import { type HelmContext, requestOrUndefined, toHelmError } from './context.ts'
 import { fromJson } from './functions/formats.ts'
 import { KNOWN_VERSIONS } from './known-versions.ts'
 import { type DocumentCache, type Hook, type Manifest, sortManifests, sourceText } from './manifests.ts'
+import { HELM_VERSION, KUBE_CLIENT_VERSION } from './version.ts'
 
 function readText(ctx: HelmContext, path: string): string {
   const text = path.trim() === '-' ? ctx.session.client.stdin : readFile(ctx.session.client, path)
@@ -95,17 +95,17 @@ export function capabilitiesWith(
     APIVersions: Object.assign([...apiVersions], { [METHODS]: has, [TYPE]: 'common.VersionSet' }),
     HelmVersion: {
       [TYPE]: 'version.BuildInfo',
-      Version: 'v4.2.0',
+      Version: HELM_VERSION,
       GitCommit: '3e5ed4bb52cdc2b6984150f9ae4b97fd441b52f9',
       GitTreeState: 'clean',
       GoVersion: 'go1.26.3',
-      KubeClientVersion: `v${KUBERNETES_SERIES}`,
+      KubeClientVersion: KUBE_CLIENT_VERSION,
     },
   }
 }
 
 /** The Kubernetes version that `helm template` assumes. */
-export const DEFAULT_KUBE_VERSION = `v${KUBERNETES_SERIES}.0`
+const DEFAULT_KUBE_VERSION = `${KUBE_CLIENT_VERSION}.0`
 
 const defaultCapabilities = (ctx: HelmContext): Value => {
   const { flags } = ctx

@@ -29,11 +29,8 @@ test('a default value of null is dropped', () => {
 
 const RECORDED = parse(readFileSync(new URL('testdata/helm.yaml', import.meta.url), 'utf8'))
 
-/** The recorded release of Helm assumes Kubernetes v1.36.0, whereas kubefold's `helm template` assumes the simulated version. */
-const atRecordedVersion = (line) => line.replace('helm template ', 'helm template --kube-version 1.36.0 ')
-
 test.each(RECORDED.map((recorded) => [recorded.rule, recorded]))('%s', (_rule, recorded) => {
-  const { out, err, code } = withChart(recorded.files).run(atRecordedVersion(recorded.line))
+  const { out, err, code } = withChart(recorded.files).run(recorded.line)
   expect((out + err).replace(/ +$/gm, '').trim()).toBe(recorded.output)
   expect(code).toBe(recorded.code)
 })

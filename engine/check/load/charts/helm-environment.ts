@@ -1,9 +1,10 @@
 /** Supplies what a chart's templates can observe in one render: the cluster, the time and random values. */
 import { allServed } from '../../../api/schema-table.ts'
 import type { RenderEnvironment } from '../../../helm/chart/render.ts'
-import { capabilitiesWith, DEFAULT_KUBE_VERSION } from '../../../helm/render-release.ts'
+import { capabilitiesWith } from '../../../helm/render-release.ts'
 import { lazy } from '../../../std/cache.ts'
 import { drawForSeed } from '../../../std/draw.ts'
+import { KUBERNETES_SERIES } from '../../../std/kubernetes-version.ts'
 import { hours, seconds } from '../../../std/time.ts'
 import type { Config } from '../../model/applications/config.ts'
 import type { ClusterCapabilities } from '../../model/applications/helm-release.ts'
@@ -34,8 +35,11 @@ export const versionCapabilities = ({ version, target }: Config): ClusterCapabil
   builtInApis: target?.builtInApis,
 })
 
+/** Unless the user names a version, a chart sees that of the simulated cluster, in which it will be installed. */
+const SIMULATED_KUBE_VERSION = `v${KUBERNETES_SERIES}.0`
+
 export function renderEnvironment(cluster: ClusterCapabilities, rendering: RenderState): RenderEnvironment {
-  const { kubeVersion = DEFAULT_KUBE_VERSION, builtInApis = servedVersions(), apiVersions = [] } = cluster
+  const { kubeVersion = SIMULATED_KUBE_VERSION, builtInApis = servedVersions(), apiVersions = [] } = cluster
   const { revision, observed, missedApiVersions } = rendering
   return {
     draw: drawForSeed(revision.seed),
