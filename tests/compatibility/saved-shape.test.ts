@@ -12,6 +12,8 @@ const COMMANDS = [
   'kubectl expose deployment web --port=80',
   'kubectl create job once --image=busybox:1.36 -- echo hello',
   'kubectl run cache --image=redis:7',
+  // Its timer is always on the agenda, whereas the other processes have one only at some moments.
+  'kubectl run sleeper --image=busybox:1.36 -- sleep 3600',
   'kubectl get pods --watch &',
 ]
 

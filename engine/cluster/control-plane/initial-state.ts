@@ -56,7 +56,7 @@ export function initCluster(world: World, name: string): World {
   const first = range
     ? withBootstrapObjects(empty, 'servicecidrs.networking.k8s.io', simulationContextOf(world), range)
     : empty
-  return newControlPlane(bootstrap({ ...written, server: first }, false, range && nth(parseCidr(range), 1)), [name])
+  return newControlPlane(bootstrap({ ...written, server: first }, undefined, range && nth(parseCidr(range), 1)), [name])
 }
 
 /**

@@ -16,13 +16,14 @@ import { CONTROLLER_SETTINGS, type ControllerSettings } from '../../client/rate-
 import type { Cloud } from '../../controllers/cloud/provider.ts'
 import { controllers } from '../../controllers/index.ts'
 import { emptyStore } from '../../etcd/store.ts'
+import { componentVersionsOf } from '../../images/registry/releases.ts'
 import { corednsObjects } from '../../node/kubeadm/coredns.ts'
 import { type MachineSpecification, newMachine } from '../../node/machine-state.ts'
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { emptyAgenda } from '../../std/agenda.ts'
 import { drawForSeed } from '../../std/draw.ts'
 import { parseIpv4 } from '../../std/ipv4.ts'
-import { KUBERNETES_VERSION, minorOf } from '../../std/kubernetes-version.ts'
+import { KUBERNETES_VERSION, minorOf, UNSTATED_VERSION } from '../../std/kubernetes-version.ts'
 import { inOneLeaf, setSorted, sortedFrom, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { send } from '../send.ts'
@@ -34,6 +35,8 @@ export interface ClusterOptions {
   readonly seed?: number
   /** See `World`. Defaults to the simulated version. */
   readonly kubernetesVersion?: string | undefined
+  /** The release that kubeadm has installed, which decides the version of CoreDNS. Defaults to `kubernetesVersion`. */
+  readonly installedVersion?: string
   readonly machines?: readonly MachineSpecification[]
   /** Whether to install CoreDNS. Defaults to true. */
   readonly addons?: boolean
@@ -186,22 +189,34 @@ const kubernetesSlice: Draft = {
   ports: SERVER_PORTS,
 }
 
-/** Creates the system namespaces, PriorityClasses and `kubernetes` Service, and optionally CoreDNS. */
-export function bootstrap(world: World, addons: boolean, clusterIP = '10.96.0.1'): World {
+/** Creates the system namespaces, PriorityClasses and `kubernetes` Service, and CoreDNS if it has a version. */
+export function bootstrap(world: World, corednsVersion: string | undefined, clusterIP = '10.96.0.1'): World {
   const { server } = world
-  let next: World = { ...world, server: { ...server, bootstrap: { ...server.bootstrap!, hasCoredns: addons } } }
+  const hasCoredns = corednsVersion !== undefined
+  let next: World = { ...world, server: { ...server, bootstrap: { ...server.bootstrap!, hasCoredns } } }
   for (const name of ['kube-system', 'kube-public', 'default', 'kube-node-lease']) next = create(next, namespace(name))
   next = create(next, priorityClass('system-node-critical', 2_000_001_000))
   next = create(next, priorityClass('system-cluster-critical', 2_000_000_000))
   for (const object of [kubernetesService(clusterIP), kubernetesEndpoints, kubernetesSlice])
     next = create(next, object, 'default')
-  return addons ? corednsObjects.reduce((reached, object) => create(reached, object, 'kube-system'), next) : next
+  if (!hasCoredns) return next
+  return corednsObjects(corednsVersion).reduce((reached, object) => create(reached, object, 'kube-system'), next)
+}
+
+/** Worlds of v1.36 and earlier all run this CoreDNS. Its tag is part of the Pod names that their stored sessions contain. */
+const EARLIER_COREDNS = 'v1.13.1'
+
+function corednsVersionOf({ kubernetesVersion }: World, installedVersion = kubernetesVersion): string {
+  if (minorOf(kubernetesVersion) <= minorOf(UNSTATED_VERSION)) return EARLIER_COREDNS
+  return componentVersionsOf(installedVersion).coredns
 }
 
 /** A cluster whose machines are about to start. */
 export function newCluster(options: ClusterOptions = {}): World {
   const empty = emptyWorld(options)
-  let world = dispatchWatchEvents(empty, bootstrap(empty, options.addons ?? true))
+  const { addons = true, installedVersion } = options
+  const corednsVersion = addons ? corednsVersionOf(empty, installedVersion) : undefined
+  let world = dispatchWatchEvents(empty, bootstrap(empty, corednsVersion))
   for (const { name, sinceMinor = 0 } of controllers)
     if (sinceMinor <= minorOf(world.kubernetesVersion)) world = sendWatchEvents(world, name)
   for (const machine of sortedKeys(world.machines)) world = scheduleFact(world, 0, { type: 'kubelet/started', machine })

@@ -130,7 +130,7 @@ function initialWorld({
         }
       : machineSpec,
   )
-  const cluster = newCluster({ ...options, machines })
+  const cluster = newCluster({ ...options, machines, installedVersion: installed })
   const empty = version ? withKubelets({ ...cluster, controllerManagerVersion: version }, version) : cluster
   const authority = pkiFor(controlPlaneNodes[0]!, options.now ?? 0)[`${PKI}/ca.crt`]!
   const objects = [

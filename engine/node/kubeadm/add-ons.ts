@@ -20,7 +20,7 @@ import {
   settingOf,
   stringAt,
 } from './config/cluster-configuration.ts'
-import { container, deployment, LABELS, SUPPORTING_OBJECTS } from './coredns.ts'
+import { corednsContainerWith, corednsDeploymentWith, LABELS, SUPPORTING_OBJECTS } from './coredns.ts'
 import { BOOTSTRAP_GROUP, configMap, readAccess, roleBinding, serviceAccountSubject } from './objects.ts'
 import type { ObjectToApply } from './workflow.ts'
 
@@ -55,11 +55,12 @@ const ANTI_AFFINITY: Draft = {
 
 /** The CoreDNS Deployment of preconfigured clusters, plus health ports, a readiness probe and pod anti-affinity. */
 function corednsDeployment(options: ClusterOptions, replicas: number | undefined): Draft {
+  const container = corednsContainerWith(imageOf(options, 'coredns'))
+  const deployment = corednsDeploymentWith(container)
   const { spec, ...others } = deployment as { readonly spec: { readonly template: { readonly spec: Draft } } & Draft }
   const { ports, livenessProbe } = container as { readonly ports: readonly Draft[]; readonly livenessProbe: Draft }
   const corednsContainer = {
     ...container,
-    image: imageOf(options, 'coredns'),
     ports: [...ports, ...HEALTH_PORTS],
     livenessProbe: { ...livenessProbe, httpGet: { path: '/health', port: 'liveness-probe', scheme: 'HTTP' } },
     readinessProbe: { httpGet: { path: '/ready', port: 'readiness-probe', scheme: 'HTTP' } },

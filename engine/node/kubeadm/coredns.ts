@@ -65,9 +65,9 @@ const service: Draft = {
   },
 }
 
-export const container: Draft = {
+export const corednsContainerWith = (image: string): Draft => ({
   name: 'coredns',
-  image: 'registry.k8s.io/coredns/coredns:v1.13.1',
+  image,
   imagePullPolicy: 'IfNotPresent',
   resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
   args: ['-conf', '/etc/coredns/Corefile'],
@@ -90,9 +90,9 @@ export const container: Draft = {
     capabilities: { add: ['NET_BIND_SERVICE'], drop: ['ALL'] },
     readOnlyRootFilesystem: true,
   },
-}
+})
 
-export const deployment: Draft = {
+export const corednsDeploymentWith = (container: Draft): Draft => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { name: 'coredns', namespace: NAMESPACE, labels: LABELS },
@@ -118,9 +118,12 @@ export const deployment: Draft = {
       },
     },
   },
-}
+})
 
 export const SUPPORTING_OBJECTS: readonly Draft[] = [configuration, account, service]
 
-/** In creation order. */
-export const corednsObjects: readonly Draft[] = [...SUPPORTING_OBJECTS, deployment]
+/** The objects of a preset, in creation order. `version` is the tag of the image, such as `v1.14.6`. */
+export function corednsObjects(version: string): readonly Draft[] {
+  const container = corednsContainerWith(`registry.k8s.io/coredns/coredns:${version}`)
+  return [...SUPPORTING_OBJECTS, corednsDeploymentWith(container)]
+}
