@@ -4,11 +4,12 @@
  * row, because the version table has it.
  *
  * Upstream: the validation in pkg/apis.
- * Left out: what became stricter before v1.37, and kinds that only components write, such as Bindings and ResourceSlices. An image volume
+ * Left out: most of what became stricter before v1.37, and kinds that only components write, such as Bindings and ResourceSlices. An image volume
  * without a reference stays an error in every version. Until v1.36, a Pod template may have one, but its Pods are rejected.
  */
 
-import { type JsonObject, type JsonValue, jsonTextAt } from '../../std/json-value.ts'
+import { podTemplatePathOf } from '../../api/pod-template.ts'
+import { type JsonObject, type JsonValue, jsonListAt, jsonTextAt } from '../../std/json-value.ts'
 import type { FieldPath } from '../model/objects/identity.ts'
 import type { KnowledgeRow } from './row.ts'
 
@@ -29,7 +30,29 @@ const hasStaticName = (object: JsonObject): boolean =>
   jsonTextAt(object, 'apiVersion').startsWith('admissionregistration.k8s.io/') &&
   jsonTextAt(object, 'metadata', 'name').endsWith('.static.k8s.io')
 
+/** The resize policies that would restart an init container that is not a sidecar. */
+function restartsOfInitContainers(object: JsonObject): readonly FieldPath[] {
+  const template = podTemplatePathOf(jsonTextAt(object, 'kind'))
+  if (!template) return []
+  const list = [...template, 'spec', 'initContainers']
+  return jsonListAt(object, ...list).flatMap((container, containerIndex) => {
+    if (jsonTextAt(container, 'restartPolicy') === 'Always') return []
+    return jsonListAt(container, 'resizePolicy').flatMap((policy, policyIndex) =>
+      jsonTextAt(policy, 'restartPolicy') === 'RestartContainer'
+        ? [[...list, containerIndex, 'resizePolicy', policyIndex, 'restartPolicy']]
+        : [],
+    )
+  })
+}
+
 export const STRICTER_VALIDATIONS: readonly StricterValidation[] = [
+  {
+    since: 36,
+    find: restartsOfInitContainers,
+    description: 'the resize policy RestartContainer in an init container that is not a sidecar',
+    simulatedAs: () => 'NotRequired',
+    source: `${KUBERNETES}/pkg/apis/core/validation/validation.go`,
+  },
   {
     since: 37,
     find: (object) => (hasStaticName(object) ? [['metadata', 'name']] : []),

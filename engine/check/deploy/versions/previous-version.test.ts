@@ -105,6 +105,15 @@ test.each([undefined, '1.36'])('an image volume without a reference starts no Po
   expect(findings[0].fix).toBeUndefined()
 })
 
+test('an init container that restarts for a resize passes for v1.35, and is told so otherwise', () => {
+  const resizePolicy = [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }]
+  const deployment = workload('Deployment', { initContainers: [{ name: 'init', image: 'busybox:1.36', resizePolicy }] })
+  const error = { severity: 'error', fix: expect.stringContaining('--kubernetes-version 1.35') }
+  expect(checkObjects([deployment]).findings).toMatchObject([error])
+  expect(checkObjects([deployment], '1.36').exit).toBe(1)
+  expect(checkObjects([deployment], '1.35').exit).toBe(0)
+})
+
 test('an object with a reserved name is still validated for v1.36', () =>
   expect(rulesIn(checkObjects([webhooks([], 'a.static.k8s.io')], '1.36'))).toContain('error invalid-manifest'))
 

@@ -178,6 +178,14 @@ export function validateContainers(context: SpecContext, path: string): readonly
 
 const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always'
 
+/** An ordinary init container cannot be restarted for a resize. */
+const validateNoRestartOnResize: Check<Container> = ({ resizePolicy = [] }, path) =>
+  resizePolicy.flatMap(({ restartPolicy }, index) => {
+    if (restartPolicy !== 'RestartContainer') return NO_ERRORS
+    const detail = "must not be set to 'RestartContainer' for non-sidecar initContainers"
+    return [invalid(`${path}.resizePolicy[${index}].restartPolicy`, restartPolicy, detail)]
+  })
+
 export function validateInitContainers(context: SpecContext, path: string): readonly FieldError[] {
   const list = context.spec.initContainers ?? []
   if (list.length === 0) return NO_ERRORS
@@ -195,6 +203,7 @@ export function validateInitContainers(context: SpecContext, path: string): read
       ...duplicates,
       ...validateUniqueHostPorts([container], path),
       ...(isSidecar(container) ? longRunningChecks : validateNoHooksNorProbes)(container, field),
+      ...(isSidecar(container) ? NO_ERRORS : validateNoRestartOnResize(container, field)),
     ]
   })
 }

@@ -66,22 +66,31 @@ function restored(after: Container, before: Container | undefined): Container {
 
 const ONLY_CPU_AND_MEMORY = 'only cpu and memory resources are mutable'
 
+/** A sidecar may be restarted for a resize, but an ordinary init container may not. */
+function validateInitContainerChange(
+  container: Container,
+  before: Container | undefined,
+  path: string,
+): readonly FieldError[] {
+  const errors: FieldError[] = []
+  if (!jsonEquals(restored(container, before), before))
+    errors.push(forbidden(path, 'only cpu and memory resources for init or sidecar containers are mutable'))
+  if (isSidecar(container) || jsonEquals(container, before)) return errors
+  const needsRestart = 'non-sidecar init containers with a resize policy of RestartContainer cannot be resized'
+  for (const { restartPolicy } of container.resizePolicy ?? [])
+    if (restartPolicy === 'RestartContainer') errors.push(forbidden(path, needsRestart))
+  return errors
+}
+
 function validateOtherChanges(spec: PodSpec, old: PodSpec): readonly FieldError[] {
   const containers = spec.containers.flatMap((container, index) =>
     jsonEquals(restored(container, old.containers[index]), old.containers[index])
       ? NO_ERRORS
       : [forbidden('spec', ONLY_CPU_AND_MEMORY)],
   )
-  const init = (spec.initContainers ?? []).flatMap((container, index) => {
-    const before = old.initContainers?.[index]
-    if (isSidecar(container)) {
-      const detail = 'only cpu and memory resources for sidecar containers are mutable'
-      return jsonEquals(restored(container, before), before) ? NO_ERRORS : [forbidden('spec', detail)]
-    }
-    return jsonEquals(container, before)
-      ? NO_ERRORS
-      : [forbidden('spec', 'resources for non-sidecar init containers are immutable')]
-  })
+  const init = (spec.initContainers ?? []).flatMap((container, index) =>
+    validateInitContainerChange(container, old.initContainers?.[index], `spec.initContainers[${index}]`),
+  )
   return [...containers, ...init]
 }
 
@@ -100,34 +109,32 @@ const CONTAINER_LISTS = ['containers', 'initContainers'] as const
 /** Containers cannot be added or removed. */
 const validateContainerCount = (spec: PodSpec, old: PodSpec): readonly FieldError[] =>
   CONTAINER_LISTS.filter((list) => (spec[list]?.length ?? 0) !== (old[list]?.length ?? 0)).map((list) =>
-    forbidden(`spec.${list}`, 'containers may not be added or removed on resize'),
+    forbidden(`spec.${list}`, `${list} may not be added or removed on resize`),
   )
 
-const RENAMED = 'containers may not be renamed or reordered on resize'
+const RENAMED = 'may not be renamed or reordered on resize'
 
 /** Containers are compared by position, so names and order must match. */
 function validateSameContainers(spec: PodSpec, old: PodSpec): readonly FieldError[] {
   return CONTAINER_LISTS.flatMap((list) =>
     (spec[list] ?? []).flatMap(({ name }, index) =>
-      old[list]?.[index]?.name === name ? NO_ERRORS : [forbidden(`spec.${list}[${index}].name`, RENAMED)],
+      old[list]?.[index]?.name === name ? NO_ERRORS : [forbidden(`spec.${list}[${index}].name`, `${list} ${RENAMED}`)],
     ),
   )
 }
 
 function validateNoResourceRemovals(spec: PodSpec, old: PodSpec): readonly FieldError[] {
-  const sidecars = (old.initContainers ?? []).flatMap((container, index) =>
-    isSidecar(container)
-      ? validateRemovals(
-          spec.initContainers?.[index]?.resources,
-          container.resources,
-          `spec.initContainers[${index}].resources`,
-        )
-      : NO_ERRORS,
+  const init = (old.initContainers ?? []).flatMap((container, index) =>
+    validateRemovals(
+      spec.initContainers?.[index]?.resources,
+      container.resources,
+      `spec.initContainers[${index}].resources`,
+    ),
   )
   const containers = old.containers.flatMap((container, index) =>
     validateRemovals(spec.containers[index]?.resources, container.resources, `spec.containers[${index}].resources`),
   )
-  return [...sidecars, ...containers]
+  return [...init, ...containers]
 }
 
 export function validateResize(pod: Pod, old: Pod): readonly FieldError[] {
