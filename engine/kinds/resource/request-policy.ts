@@ -31,7 +31,7 @@ const validateAscending = (values: readonly QuantityString[], path: string): rea
     const isDuplicate = values.findIndex((one) => integerOf(one) === integerOf(value)) < index
     return [
       ...(isLess ? [invalid(childPath, value, 'values must be sorted in ascending order')] : NO_ERRORS),
-      ...(isDuplicate ? [duplicate(childPath, value)] : NO_ERRORS),
+      ...(isDuplicate ? [duplicate(childPath, String(integerOf(value)))] : NO_ERRORS),
     ]
   })
 

@@ -22,8 +22,14 @@ const validateConditions = ({ conditions: list = [] }: PodStatus): readonly Fiel
 function validateNominatedNode(
   { nominatedNodeName: after = '' }: PodStatus,
   { nominatedNodeName: before = '' }: PodStatus,
-) {
-  return after === '' || after === before ? NO_ERRORS : matchesFormat(dnsSubdomain)(after, 'status.nominatedNodeName')
+  { nodeName }: PodSpec,
+): readonly FieldError[] {
+  if (after === '' || after === before) return NO_ERRORS
+  const path = 'status.nominatedNodeName'
+  return [
+    ...matchesFormat(dnsSubdomain)(after, path),
+    ...(nodeName ? [forbidden(path, 'may not be set on pods that are already bound to a node')] : NO_ERRORS),
+  ]
 }
 
 type MayRestart = (status: ContainerStatus) => boolean
@@ -269,7 +275,7 @@ export function validatePodStatus(pod: Pod, old: Pod): readonly FieldError[] {
   const spec = old.spec ?? { containers: [] }
   return [
     ...validateConditions(after),
-    ...validateNominatedNode(after, before),
+    ...validateNominatedNode(after, before, spec),
     ...notNegative(after.observedGeneration ?? 0, 'status.observedGeneration'),
     ...validateImmutableField('status.qosClass', after.qosClass, before.qosClass),
     ...validateStateTransitions(after, before, spec),
