@@ -223,6 +223,10 @@ const handlerFor =
 const handleDeviceClassEvent: EventHandler = (slice, change, view) =>
   handlerFor('DeviceClass')({ ...slice, hasDeviceClasses: true }, change, view)
 
+/** A change of a rule changes the taints of devices, so the plugins see it as an update of ResourceSlices. */
+const handleDeviceTaintRuleEvent: EventHandler = (slice, _change, view) =>
+  moveAllToActiveOrBackoffQueue(slice, { of: 'ResourceSlice', change: 'Update' }, view)
+
 const HANDLERS: Readonly<Record<string, EventHandler>> = {
   pods: handlePodEvent,
   nodes: handleNodeEvent,
@@ -236,6 +240,7 @@ const HANDLERS: Readonly<Record<string, EventHandler>> = {
   'resourceclaims.resource.k8s.io': handlerFor('ResourceClaim'),
   'resourceslices.resource.k8s.io': handlerFor('ResourceSlice'),
   'deviceclasses.resource.k8s.io': handleDeviceClassEvent,
+  'devicetaintrules.resource.k8s.io': handleDeviceTaintRuleEvent,
 }
 
 export const WATCHED_RESOURCES: readonly ResourceName[] = Object.keys(HANDLERS)

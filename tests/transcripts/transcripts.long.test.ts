@@ -17,6 +17,7 @@ const CLUSTERS: Readonly<Record<string, ClusterOptions>> = {
   'control-plane.txt': { nodes: 2, controlPlanes: 1 },
   'control-plane-firewall.txt': { nodes: 2, controlPlanes: 1 },
   'control-plane-secrets.txt': { nodes: 1, controlPlanes: 1 },
+  'device-taint-rules.txt': { nodes: 1 },
   'etcd-data-files.txt': { nodes: 1, controlPlanes: 1 },
   'control-plane-tools.txt': { nodes: 1, controlPlanes: 1 },
   'metrics-control-plane.txt': { nodes: 1, controlPlanes: 1 },

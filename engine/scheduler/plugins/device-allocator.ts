@@ -32,6 +32,7 @@ import {
   type NodeDevices,
   type PoolDevice,
   slicesOfPool,
+  taintsOfDevice,
 } from './device-pools.ts'
 import { matches, pluginError, type Selector, selectorsOf } from './device-selectors.ts'
 
@@ -236,7 +237,7 @@ function isSuitable(
   const isFree =
     hasCapacity(inventory, assignment, assignments) &&
     hasCounters(inventory, assignment, assignments) &&
-    !hasUntolerated(item.device.taints ?? [], option.deviceRequest.tolerations)
+    !hasUntolerated(taintsOfDevice(inventory, item), option.deviceRequest.tolerations)
   if (!isFree || satisfiesConstraints(assignment, assignments)) return isFree
   // With `allocationMode: All`, a violated constraint is an error.
   return (

@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/structured/internal/incubating/pools_incubating.go
  * Left out: detecting invalid pools, with duplicate device names or references to missing counters.
  */
-import type { Device, ResourceClaim, ResourceSlice } from '../../api/types.generated.ts'
+import type { Device, DeviceTaint, DeviceTaintRule, ResourceClaim, ResourceSlice } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { quantityOf } from '../../std/quantity.ts'
@@ -24,6 +24,7 @@ export interface DeviceInventory {
   readonly view: View
   /** The slices of each pool, of all generations. */
   readonly pools: ReadonlyMap<string, readonly ResourceSlice[]>
+  readonly taintRules: readonly DeviceTaintRule[]
   /** Devices allocated exclusively to one claim. */
   readonly taken: ReadonlySet<string>
   /** The consumed capacity of shared devices. */
@@ -54,9 +55,23 @@ export function inventoryOf(view: View): DeviceInventory {
   return {
     view,
     pools: groupBy(view.list<ResourceSlice>('resourceslices.resource.k8s.io'), poolOf),
+    taintRules: view.list<DeviceTaintRule>('devicetaintrules.resource.k8s.io'),
     taken: new Set(allocated.filter(({ shareID }) => shareID === undefined).map(({ id }) => id)),
     shares: new Map([...shared].map(([id, parts]) => [id, parts.map((part) => amounts(part.consumedCapacity))])),
   }
+}
+
+/** An empty selector matches every device, and a rule without one matches none. */
+function selectsDevice({ spec: { deviceSelector } }: DeviceTaintRule, { device, slice }: PoolDevice): boolean {
+  if (!deviceSelector) return false
+  const { driver = slice.spec.driver, pool = slice.spec.pool.name, device: name = device.name } = deviceSelector
+  return driver === slice.spec.driver && pool === slice.spec.pool.name && name === device.name
+}
+
+/** The taints that the device's driver has published, and those that DeviceTaintRules add. */
+export function taintsOfDevice({ taintRules }: DeviceInventory, item: PoolDevice): readonly DeviceTaint[] {
+  const added = taintRules.filter((rule) => selectsDevice(rule, item)).map(({ spec }) => spec.taint)
+  return [...(item.device.taints ?? []), ...added]
 }
 
 type NodeSelection = Pick<Device, 'nodeName' | 'nodeSelector' | 'allNodes'>
