@@ -30,6 +30,7 @@ import { certifiedUser, hasOnlyRejectedCertificate } from './client-certificate.
 import type { ServerClients } from './client-faults/clients.ts'
 import type { OpenGate } from './client-faults/watch-gate.ts'
 import { sendLog } from './logs.ts'
+import { withMissingControllerWarnings } from './missing-controllers.ts'
 import { httpRequestFrom, readBytes, sendResponse, statusResponse } from './node-http.ts'
 import { watchOverHttp } from './watch.ts'
 import { serveWithWebhooks, type Webhooks } from './webhooks.ts'
@@ -80,9 +81,9 @@ function attemptRequest(world: World, fact: HttpFact): Attempted<DispatchResult>
     return {}
   }
   const attempted = attemptHttp(world, fact, call, describeColumn)
-  return 'calls' in attempted
-    ? attempted
-    : { world: attempted.world, result: { response: attempted.result, ...proxied } }
+  if ('calls' in attempted) return attempted
+  const response = withMissingControllerWarnings(fact.request, attempted.result)
+  return { world: attempted.world, result: { response, ...proxied } }
 }
 
 /** A fault may close `socket`, and the result is then not to be sent. */

@@ -1,7 +1,8 @@
 /**
  * Finds unmodelled settings: the fields and annotations of an object that the kubefold simulator stores but does not
  * act on. kubefold's kubectl prints them as warnings, and `kubefold check` lists them as assumptions. The API server
- * does not use this file, so its responses match those of a real one.
+ * does not use this file, so its responses match those of a real one. `kubefold serve` adds a warning only where a
+ * whole controller is missing.
  *
  * Upstream: none.
  */
@@ -99,8 +100,27 @@ const NOT_AUDITED = 'nothing is added to the audit log'
 
 const UNCHECKED_FORMAT = /"format":"(?:bsonobjectid|isbn(?:10|13)?|creditcard|ssn)"/
 
+const NO_EVICTION = 'the device is not allocated again, but the Pods that use it are not evicted'
+
+const isNoExecute = (effect: JsonValue): boolean => effect === 'NoExecute'
+
+/** Rules by kind for what a controller that kubefold lacks would do. */
+const MISSING_CONTROLLER_RULES: Readonly<Record<string, readonly Rule[]>> = {
+  DeviceTaintRule: [
+    ['spec.taint.effect', NO_EVICTION, isNoExecute],
+    [
+      'spec.taint.effect',
+      'the status does not count the Pods that NoExecute would evict',
+      (effect) => effect === 'None',
+    ],
+  ],
+  ResourceSlice: [['spec.devices.*.taints.*.effect', NO_EVICTION, isNoExecute]],
+  StorageVersionMigration: [['spec.resource', 'no object is rewritten, and the migration gets no status']],
+}
+
 /** Rules by kind. The rules for Pods also apply to Pod templates. */
 const RULES: Readonly<Record<string, readonly Rule[]>> = {
+  ...MISSING_CONTROLLER_RULES,
   CSIDriver: [
     ['spec.*', NO_EFFECT, keys(/^(?:podInfoOnMount|tokenRequests|seLinuxMount|nodeAllocatableUpdatePeriodSeconds)$/)],
   ],
@@ -223,6 +243,10 @@ export function unmodelledSettings(object: JsonObject): readonly UnmodelledSetti
   const template = templatePathOf(kind)
   return [...applyRules(rules ?? [], object, []), ...(template ? podSettings(object, template) : [])]
 }
+
+/** The settings among `unmodelledSettings` that wait for a controller of Kubernetes which kubefold lacks. */
+export const settingsWithoutController = (object: JsonObject): readonly UnmodelledSetting[] =>
+  getOwn(MISSING_CONTROLLER_RULES, String(object.kind)) ? unmodelledSettings(object) : []
 
 /** Formats a path as the API server does: `spec.volumes[0].nfs`, `metadata.annotations[example.com/a]`. */
 export const settingName = ({ path }: UnmodelledSetting): string =>

@@ -13,6 +13,9 @@ import type { HttpRequest, HttpResponse } from './client.ts'
 import { bodyText } from './session.ts'
 import type { Send } from './shell-command.ts'
 
+export const settingNotice = (setting: UnmodelledSetting): string =>
+  `kubefold does not model ${settingName(setting)}: ${setting.effect}`
+
 /** A JSON patch escapes the slash in an annotation key, so only the part after it is compared. */
 const isNamedIn = (patch: string, { path }: UnmodelledSetting): boolean =>
   patch.includes(String(path.findLast((step) => typeof step === 'string')).replace(/^.*\//, ''))
@@ -25,7 +28,7 @@ function addWarnings({ method, body }: HttpRequest, response: HttpResponse): Htt
   if (jsonAtPath(object, 'metadata', 'labels', APP_MANAGED_BY_LABEL) === 'kubectl-debug') return response
   const added = unmodelledSettings(object)
     .filter((setting) => method !== 'PATCH' || isNamedIn(bodyText(body), setting))
-    .map((setting) => raiseIgnored(`kubefold does not model ${settingName(setting)}: ${setting.effect}`))
+    .map((setting) => raiseIgnored(settingNotice(setting)))
   return added.length === 0 ? response : { ...response, warnings: [...(response.warnings ?? []), ...added] }
 }
 

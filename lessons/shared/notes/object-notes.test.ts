@@ -47,18 +47,6 @@ test.each([
   [[storageClass('kubernetes.io/no-provisioner'), claim('demo')], []],
   [['kubectl create service loadbalancer web --tcp=80'], ['a load balancer']],
   [[pod('nginx', `--overrides='${JSON.stringify(WITH_CERTIFICATE)}'`)], ['a signer for example.com/shop']],
-  [
-    [apply('resource.k8s.io/v1', 'DeviceTaintRule', { spec: { taint: { key: 'a', effect: 'NoSchedule' } } })],
-    ['the effect of a DeviceTaintRule'],
-  ],
-  [
-    [
-      apply('storagemigration.k8s.io/v1', 'StorageVersionMigration', {
-        spec: { resource: { group: '', resource: 'secrets' } },
-      }),
-    ],
-    ['the controller of a StorageVersionMigration'],
-  ],
   [[onNode('minikube')], ['a node named minikube']],
   [[onNode('node-1')], []],
   [[ingress('')], ['a preinstalled Ingress controller, so an Ingress without a class']],

@@ -242,21 +242,6 @@ const signerNotes: NoteSource = (store) =>
       ),
     )
 
-/** The built-in kinds whose controllers are not modelled. */
-const IDLE_KINDS: Readonly<Record<string, Bilingual>> = {
-  'devicetaintrules.resource.k8s.io': bilingual(
-    'kubefold does not model the effect of a DeviceTaintRule. It is validated and stored, but it taints no device and evicts no Pod.',
-    'kubefold 没有模拟 DeviceTaintRule 的效果。它只会被校验和存储，不会给设备添加污点，也不会驱逐 Pod。',
-  ),
-  'storageversionmigrations.storagemigration.k8s.io': bilingual(
-    'kubefold does not model the controller of a StorageVersionMigration. It is validated and stored, but it rewrites no object and gets no status.',
-    'kubefold 没有模拟 StorageVersionMigration 的控制器。它只会被校验和存储，不会重写任何对象，也不会获得状态。',
-  ),
-}
-
-const idleKindNotes: NoteSource = (store) =>
-  Object.entries(IDLE_KINDS).flatMap(([resource, note]) => (listObjects(store, resource).length > 0 ? note : []))
-
 const settingNotes: NoteSource = (store) =>
   ['namespaces', 'pods', 'services', 'deployments.apps', INGRESSES]
     .flatMap((resource) => listObjects(store, resource))
@@ -289,7 +274,6 @@ const SOURCES: readonly NoteSource[] = [
   policyNotes,
   operatorNotes,
   signerNotes,
-  idleKindNotes,
   settingNotes,
   eventNotes,
 ]

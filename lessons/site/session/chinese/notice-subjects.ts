@@ -282,6 +282,10 @@ const SETTING_EFFECTS: Patterns = {
   '{}: requests are never queued or rejected': '{}：请求不会排队，也不会被拒绝',
   '{}: nothing is added to the audit log': '{}：审计日志中不会增加任何内容',
   '{}: the formats {,} accept any string': '{}：格式{}接受任何字符串',
+  '{}: the device is not allocated again, but the Pods that use it are not evicted':
+    '{}：设备不会再被分配，但正在使用它的 Pod 不会被驱逐',
+  '{}: the status does not count the Pods that NoExecute would evict': '{}：状态中不会统计 NoExecute 将会驱逐的 Pod',
+  '{}: no object is rewritten, and the migration gets no status': '{}：不会重写任何对象，这次迁移也不会获得状态',
   '{}: devices are not counted': '{}：设备不会被计数',
   '{}: session affinity never expires': '{}：会话亲和性永不过期',
   '{}: ephemeral containers are not checked': '{}：临时容器不会被检查',
