@@ -6,6 +6,16 @@
  */
 export const RUNTIME_ENDPOINT = 'unix:///var/run/containerd/containerd.sock'
 
+/** The logging options, which kube-proxy's configuration has too. */
+export const DEFAULT_LOGGING = `logging:
+  flushFrequency: 0
+  options:
+    json:
+      infoBufferSize: "0"
+    text:
+      infoBufferSize: "0"
+  verbosity: 0`
+
 export const kubeletConfiguration = (runtimeEndpoint = '""'): string => `apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:
@@ -35,14 +45,7 @@ httpCheckFrequency: 0s
 imageMaximumGCAge: 0s
 imageMinimumGCAge: 0s
 kind: KubeletConfiguration
-logging:
-  flushFrequency: 0
-  options:
-    json:
-      infoBufferSize: "0"
-    text:
-      infoBufferSize: "0"
-  verbosity: 0
+${DEFAULT_LOGGING}
 memorySwap: {}
 nodeStatusReportFrequency: 0s
 nodeStatusUpdateFrequency: 0s

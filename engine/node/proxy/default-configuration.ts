@@ -4,18 +4,10 @@
  * Upstream: cmd/kubeadm/app/componentconfigs/kubeproxy.go, staging/src/k8s.io/kube-proxy/config/v1alpha1
  */
 import { KUBERNETES_VERSION, minorOf } from '../../std/kubernetes-version.ts'
+import { DEFAULT_LOGGING } from '../host/kubelet-configuration.ts'
 
 /** kubeadm states the mode since v1.37, because kube-proxy's default will change. */
 const modeOf = (version: string): string => (minorOf(version) < 37 ? '""' : 'iptables')
-
-const LOGGING = `logging:
-  flushFrequency: 0
-  options:
-    json:
-      infoBufferSize: "0"
-    text:
-      infoBufferSize: "0"
-  verbosity: 0`
 
 export const proxyConfiguration = (
   podSubnet: string,
@@ -62,7 +54,7 @@ ipvs:
   tcpTimeout: 0s
   udpTimeout: 0s
 kind: KubeProxyConfiguration
-${LOGGING}
+${DEFAULT_LOGGING}
 metricsBindAddress: ""
 mode: ${modeOf(version)}
 nftables:
