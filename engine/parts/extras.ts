@@ -8,6 +8,7 @@ import * as cel from '../api/expressions/entry-points.ts'
 import * as certificateRestriction from '../apiserver/admission/node-certificate-restriction.ts'
 import * as dynamicAdmission from '../apiserver/admission/policies/dynamic-admission.ts'
 import * as webhooks from '../apiserver/admission/policies/webhooks.ts'
+import * as claimStatusAuthorization from '../apiserver/claim-status-authorization.ts'
 import * as protobuf from '../apiserver/http/protobuf.ts'
 import * as externalClient from '../cluster/external-client.ts'
 import * as githubFiles from '../cluster/presets/github-files.ts'
@@ -70,6 +71,7 @@ registerLazyPart('extras', () => [
   podCertificateValidation,
   podCertificateStatusValidation,
   certificateRestriction,
+  claimStatusAuthorization,
   migrationValidation,
   definitionValidation,
   admissionValidation,

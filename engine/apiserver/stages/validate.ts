@@ -12,6 +12,7 @@ import { pathSegment } from '../../api/path-segment.ts'
 import { isStatus } from '../../api/status.ts'
 import { inReportedOrder } from '../../api/validate/declarative.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
+import { lazyPart } from '../../std/part.ts'
 import { kindContext } from '../kind-context.ts'
 import { rejectEscalation } from '../rbac-escalation.ts'
 import { objectOf, type RequestContext, type Stage, withWarnings } from '../request-context.ts'
@@ -77,7 +78,9 @@ export const validateCreate = afterEscalationCheck((ctx, _server, env) => {
   ])
 })
 
-export const validateUpdate = afterEscalationCheck((ctx, _server, env) => {
+const claimStatusAuthorization = lazyPart<typeof import('../claim-status-authorization.ts')>('extras')
+
+export const validateUpdate = afterEscalationCheck((ctx, server, env) => {
   const { resource, request } = ctx
   const { validateFirst, validateUpdate: validateKindUpdate, metadataLast } = resource.strategy
   const object = objectOf(ctx)
@@ -86,8 +89,10 @@ export const validateUpdate = afterEscalationCheck((ctx, _server, env) => {
   const kindErrors = validateAsSent(ctx, (sent) => validateKindUpdate?.(sent, old, subresource) ?? NONE)
   if (metadataLast && kindErrors.length > 0) return rejectIfInvalid(ctx, kindErrors)
   const before = validateFirst?.(object, kindContext(ctx, env), subresource) ?? NONE
+  const isClaimStatus = resource.name === 'resourceclaims.resource.k8s.io' && subresource === 'status'
   return finishValidation(ctx, [
     ...before,
+    ...(isClaimStatus ? claimStatusAuthorization().authorizeClaimStatus(ctx, server.store) : NONE),
     ...validateMetadataOnUpdate(ctx, object, old, metadataRules(resource), kindErrors),
   ])
 })
