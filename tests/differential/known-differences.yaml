@@ -9,6 +9,9 @@ seed-6-59: While its creations fail, a ReplicaSet notices the end of minReadySec
 seed-6-183: A DaemonSet in a terminating namespace does not update its status before it is deleted.
 seed-6-235: The Event WaitForPodScheduled names the Pods in another order.
 seed-6-468: The claim of a StatefulSet's first Pod has the Event WaitForPodScheduled on the real cluster, and not in kubefold.
+seed-7-197: A DaemonSet under a full quota keeps an old ControllerRevision on the real cluster, and kubefold deletes it.
+seed-7-252: When a deletion frees a full quota, the real DaemonSet creates its Pod on the other node.
+seed-7-265: The real response to a deletion shows the internalTrafficPolicy that reads leave out.
 pod-mounted-volume-stays-old-while-other-is-missing: The real kubelet mounts each volume as soon as it can, and kubefold mounts all of them together, with their latest content.
 pod-poststart-error-of-exiting-container: An exec hook that starts while its container exits fails with runc's error on a real node, and with exit code 137 in kubefold.
 pod-probe-ties-with-stop-signal: A readiness probe that is due together with the stop signal reaches the real server just before it exits, and kubefold's just after.

@@ -65,7 +65,7 @@ function updatePdbStatus(
   return jsonEquals(status, budget.status) ? [] : [updateStatus(BUDGETS, { ...budget, status } as PodDisruptionBudget)]
 }
 
-/** If the expected count is unknown, no disruptions are allowed. */
+/** If the expected count is unknown, no disruptions are allowed. The sync is not retried: it waits for a change of the budget or of a Pod. */
 const failSafe = (view: View, budget: PodDisruptionBudget, reason: string): readonly Command[] => [
   record(
     budget,
@@ -74,7 +74,6 @@ const failSafe = (view: View, budget: PodDisruptionBudget, reason: string): read
     `Failed to calculate the number of expected pods: ${reason}`,
   ),
   ...updatePdbStatus(view, budget, { ...budget.status, disruptionsAllowed: 0 }, reason),
-  { kind: 'requeue' },
 ]
 
 function recordUnmanagedPods(budget: PodDisruptionBudget): Command {
