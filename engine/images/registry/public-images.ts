@@ -133,7 +133,9 @@ const IMAGES: Readonly<Record<string, readonly ImageDefinition[]>> = {
   'registry.k8s.io/nginx-slim': [nginxImage(['0.8', '0.21', '0.24', '0.27'], 45)],
   'gcr.io/google-containers/busybox': [shellImage(['latest', '1.24', '1.27'], 0.7)],
   'registry.k8s.io/busybox': [shellImage(['latest', '1.27', '1.27.2', '1.24'], 0.7)],
-  'registry.k8s.io/e2e-test-images/busybox': [shellImage(['1.29', '1.29-2', '1.29-4', '1.36.1-1', '1.37.0-1'], 1.1)],
+  'registry.k8s.io/e2e-test-images/busybox': [
+    shellImage(['1.29', '1.29-2', '1.29-4', '1.36.1-1', '1.37.0-1', '1.37.0-2'], 1.1),
+  ],
   'docker.io/radial/busyboxplus': [{ ...shellImage(['curl', 'latest'], 4), tools: ['curl'] }],
   'docker.io/bitnami/kubectl': [
     {
@@ -208,13 +210,15 @@ const IMAGES: Readonly<Record<string, readonly ImageDefinition[]>> = {
   'gcr.io/google_samples/gb-redis-follower': [
     serverImage('redis-follower', '/usr/local/bin/run.sh', ['v1', 'v2'], 105),
   ],
-  'registry.k8s.io/e2e-test-images/nginx': [nginxImage(['1.14-4', '1.15-4', '1.27-0'], 48)],
+  'registry.k8s.io/e2e-test-images/nginx': [nginxImage(['1.14-4', '1.15-4', '1.27-0', '1.27.0-2', '1.28.0-2'], 48)],
   'registry.k8s.io/e2e-test-images/httpd': [
     wrappedServerImage('httpd', '/usr/local/bin/httpd-foreground', ['2.4.38-4', '2.4.39-4'], 40),
   ],
-  'registry.k8s.io/e2e-test-images/glibc-dns-testing': [{ ...shellImage(['2.0.0'], 30), tools: ['dig', 'getent'] }],
+  'registry.k8s.io/e2e-test-images/glibc-dns-testing': [
+    { ...shellImage(['2.0.0', '2.1.1'], 30), tools: ['dig', 'getent'] },
+  ],
   'registry.k8s.io/e2e-test-images/agnhost': [
-    agnhost(['2.21', '2.39', '2.40', '2.43', '2.45', '2.47', '2.52', '2.53', '2.55', '2.56', '2.63.0']),
+    agnhost(['2.21', '2.39', '2.40', '2.43', '2.45', '2.47', '2.52', '2.53', '2.55', '2.56', '2.63.0', '2.66.1']),
   ],
   'registry.k8s.io/e2e-test-images/nautilus': [picture('nautilus', ['1.5', '1.7', '1.8'])],
   'registry.k8s.io/e2e-test-images/kitten': [picture('kitten', ['1.5', '1.7', '1.8'])],
