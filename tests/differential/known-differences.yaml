@@ -24,6 +24,7 @@ pod-seed-9000-49: A slow readiness probe beside a crashing sidecar times out on 
 pod-seed-9000-55: When all containers restart in place, the real init container runs again while kubefold's still waits.
 pod-seed-9000-127: kubefold reports a FailedMount for a deleted Secret, and the real kubelet does not.
 pod-seed-9000-154: A server that is stopped before it listens exits with 2 on the real node and with 0 in kubefold, and the restarts then differ.
+pod-seed-6-40: An exec probe reaches a container just after it has exited. The real error says that no task is running, and kubefold has no such Event.
 session-list-order-in-overwrite-error: The real error of `apply --overwrite=false` sorts a list of strings that it has compared, and kubefold keeps its order.
 session-seed-3-13: An error about an unknown field quotes the patch. The real one lacks the directives for the list of containers, and kubefold's has them.
 session-seed-3-223: After `replace --force` of a headless Service, the real EndpointSlice has a last-change-trigger-time, and kubefold's has none.

@@ -6,8 +6,8 @@ import { output, pod, script } from './fixtures.ts'
 const statusOf = (cluster) => cluster.get('pod', 'p').status.containerStatuses[0]
 
 /** A cluster in which the container of the Pod `p` has just started. */
-function running(container, shape = {}) {
-  const cluster = newCluster({ nodes: 1 })
+function running(container, shape = {}, version?) {
+  const cluster = newCluster({ nodes: 1, version })
   cluster.apply(pod('p', { container, ...shape }))
   cluster.waitFor(() => cluster.get('pod', 'p').status.containerStatuses?.[0].state.running)
   return cluster
@@ -136,8 +136,8 @@ describe('the destination of a probe', () => {
 })
 
 describe('a probe in flight', () => {
-  const slow = () => {
-    const cluster = running({ ...IDLE, readinessProbe: exec('sleep 20', { timeoutSeconds: 10 }) })
+  const slow = (version?) => {
+    const cluster = running({ ...IDLE, readinessProbe: exec('sleep 20', { timeoutSeconds: 10 }) }, {}, version)
     cluster.advance('2s')
     return cluster
   }
@@ -149,8 +149,17 @@ describe('a probe in flight', () => {
     expect(failures(cluster)[0]).toBe('Readiness probe failed: ')
   })
 
-  test('is canceled when its Pod is deleted', () => {
+  test('goes on when its Pod is deleted, and fails without output once the container has stopped', () => {
     const cluster = slow()
+    output(cluster, 'kubectl delete pod p --wait=false')
+    cluster.advance('100ms')
+    expect(failures(cluster)).toEqual([])
+    cluster.advance('10s')
+    expect(failures(cluster)[0]).toBe('Readiness probe failed: ')
+  })
+
+  test('is canceled when its Pod is deleted from a node of v1.36', () => {
+    const cluster = slow('v1.36.3')
     output(cluster, 'kubectl delete pod p --wait=false')
     cluster.advance('100ms')
     expect(failures(cluster)).toEqual([expect.stringMatching(/errored .* context canceled$/)])

@@ -15,6 +15,7 @@ import { isFinished, newRecord, type PodRecord, withSyncInput, withWorker } from
 import { requestSync } from './pod-worker.ts'
 import { cancelExecProbes } from './prober/interruption.ts'
 import { resumeProbes } from './prober/schedule.ts'
+import { kubeletHas } from './release.ts'
 import { withStoredReadiness } from './status/reconcile-readiness.ts'
 import { deleteIfTerminated, setPodStatus } from './status/status-manager.ts'
 
@@ -79,7 +80,7 @@ function beginDeletion(ctx: NodeContext, record: PodRecord): PodRecord {
   if (isFinished(record)) return deleteIfTerminated(ctx, record)
   const { phase } = record.worker
   if (phase === 'terminated') return record
-  cancelExecProbes(ctx, record)
+  if (!kubeletHas(ctx.machine, 'exec-probes-during-termination')) cancelExecProbes(ctx, record)
   const step = record.worker.step?.kind === 'mounting' ? null : record.worker.step
   const limited = withGracePeriod(record, record.pod.metadata.deletionGracePeriodSeconds)
   const terminating = withWorker(resumeProbes(ctx, limited), { step, phase: 'terminating' })

@@ -1,5 +1,5 @@
 /**
- * The messages and status fields that differ between releases of the kubelet. A node reports those of its own kubelet's
+ * The messages, status fields and behaviours that differ between releases of the kubelet. A node reports those of its own kubelet's
  * version, so they change when it is upgraded.
  */
 import { minorOf, seriesOf } from '../../std/kubernetes-version.ts'
@@ -16,6 +16,8 @@ const SINCE_MINOR = {
   'pull-secrets-after-failure': 37,
   /** The status of a running Pod follows a resize of its memory request. */
   'resized-memory-request': 37,
+  /** Exec probes go on while a Pod terminates. Earlier kubelets cancel them, so that their result is unknown. */
+  'exec-probes-during-termination': 37,
 } as const
 
 const versionOf = ({ kubelet, kubernetesVersion }: Machine): string => kubelet.version ?? kubernetesVersion

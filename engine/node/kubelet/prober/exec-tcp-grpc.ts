@@ -19,7 +19,7 @@ import { portNumber } from '../kuberuntime/container-ports.ts'
 import { execInContainer, sendToPod } from '../kuberuntime/container-process.ts'
 import { probeOverload } from '../kuberuntime/throttle-process.ts'
 import type { PodRecord } from '../pod-record.ts'
-import { userAgentOf } from '../release.ts'
+import { kubeletHas, userAgentOf } from '../release.ts'
 import { connectFromKubelet, connectionError } from './kubelet-request.ts'
 import {
   addressOf,
@@ -68,7 +68,9 @@ export function runExecProbe(
   kind: ProbeKind,
   probe: Probe,
 ): ProbeAttempt {
-  if (record.pod.metadata.deletionTimestamp !== undefined) return { record, result: CANCELED, isRepeatable: false }
+  const isDeleted = record.pod.metadata.deletionTimestamp !== undefined
+  if (isDeleted && !kubeletHas(ctx.machine, 'exec-probes-during-termination'))
+    return { record, result: CANCELED, isRepeatable: false }
   const { containerId } = record.probes[probeKey(kind, container.name)]!
   const running = containerById(record.runtime, containerIdIn(record.pod, container.name, containerId))
   if (running?.state !== 'running') return { record, result: unknownResult(EXEC_IN_EXITED), isRepeatable: false }

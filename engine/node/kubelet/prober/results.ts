@@ -37,7 +37,7 @@ export const unknownResult = (output: string): ProbeResult => ({ result: 'unknow
 export const failureResult = (output: string): ProbeResult => ({ result: 'failure', output })
 export const SUCCESS: ProbeResult = { result: 'success', output: '' }
 
-/** Deletion cancels the context with which the probe workers call the runtime. */
+/** Before v1.37, deletion cancels the context with which the probe workers call the runtime. */
 export const CANCELED = unknownResult('rpc error: code = Canceled desc = context canceled')
 
 export function scheduleProbeResult(
