@@ -12,14 +12,17 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { parse } from 'yaml'
 import { EXIT, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '../cli/arguments/command.ts'
 import { helpText } from '../cli/help/text.ts'
-import { KUBERNETES_SERIES } from '../engine/std/kubernetes-version.ts'
+import { KUBERNETES_MINOR, KUBERNETES_SERIES } from '../engine/std/kubernetes-version.ts'
 
 const BINARY = 'e2e.test'
 
 const MISSING = `The official conformance suite is not installed, so nothing was run.
 
-It is Kubernetes' own e2e.test of v${KUBERNETES_SERIES}, which needs Go to build:
-  go test -c -o e2e.test k8s.io/kubernetes/test/e2e
+It is Kubernetes' own e2e.test of v${KUBERNETES_SERIES}, which needs Go to build.
+One of its specs fails on any cluster unless the binary knows its version:
+  V=k8s.io/component-base/version
+  go test -c -o e2e.test k8s.io/kubernetes/test/e2e \\
+    -ldflags "-X $V.gitMajor=1 -X $V.gitMinor=${KUBERNETES_MINOR}"
 Then pass its path: npm run conformance -- --suite PATH, or CONFORMANCE=PATH.`
 
 /** Accepts the path of the binary or of its directory. */
