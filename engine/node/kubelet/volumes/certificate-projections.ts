@@ -7,8 +7,8 @@
  * take the place of what is missing.
  *
  * Upstream: pkg/volume/projected, pkg/kubelet/clustertrustbundle, pkg/kubelet/podcertificate
- * Left out: the renewal of a certificate, which a NotModelled Event reports; `keyType`, because simulated keys have no
- * type; the random order of a bundle's certificates.
+ * Left out: the renewal of a certificate, which a NotModelled Event reports; `keyType`, because every request is for an
+ * RSA key, whose private part does not exist; the random order of a bundle's certificates.
  */
 
 import { matchesSelector } from '../../../api/selector.ts'
@@ -22,6 +22,7 @@ import type {
 import { CERTIFICATE } from '../../../kinds/core/serviceaccount/certificate.ts'
 import { encodeBase64, utf8Bytes } from '../../../std/base64.ts'
 import { certificateRequestText, pemBytes, pemText } from '../../../std/certificate.ts'
+import { derOf } from '../../../std/der.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { hexId } from '../../../std/hex-id.ts'
 import { type NodeContext, recordEvent } from '../../node-context.ts'
@@ -80,8 +81,18 @@ const secretOf = ({ env }: NodeContext, { pod, volume, index }: CertificateSourc
 const requestNameOf = (ctx: NodeContext, source: CertificateSource): string =>
   `req-${secretOf(ctx, source).slice(0, 5)}`
 
-const keyOf = (ctx: NodeContext, source: CertificateSource): readonly number[] =>
-  utf8Bytes(secretOf(ctx, source).slice(-32))
+const SEQUENCE = 0x30
+const INTEGER = 0x02
+const RSA_EXPONENT = [1, 0, 1]
+/** The smallest modulus that the API server accepts has 3072 bits. */
+const MODULUS_BYTES = 384
+
+/** A real signer parses the key, so it has the form of an RSA public key. Its modulus has the top bit set, and is odd. */
+function keyOf(ctx: NodeContext, source: CertificateSource): readonly number[] {
+  const middle = utf8Bytes(''.padEnd(MODULUS_BYTES - 2, secretOf(ctx, source)))
+  // The leading zero makes the integer positive.
+  return derOf(SEQUENCE, derOf(INTEGER, [0, 0xff, ...middle, 1]), derOf(INTEGER, RSA_EXPONENT))
+}
 
 function createRequest(ctx: NodeContext, source: CertificateSource): void {
   const { view } = ctx.env
