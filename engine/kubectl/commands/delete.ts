@@ -213,7 +213,12 @@ function deleteAll(invocation: Invocation, plan: TargetPlan, dryRun: DryRun): Co
   const { flags, session } = invocation
   const grace = gracePeriodOf(invocation)
   const awaited: PendingDeletion[] = []
+  let warnsOfScope = session.flags.isSet('namespace') && !flags.on('all-namespaces')
   const errors = visitObjects(session, plan, { local: true }, (target) => {
+    if (warnsOfScope && !target.resource.namespaced) {
+      warn(session, 'deleting cluster-scoped resources, not scoped to the provided namespace')
+      warnsOfScope = false
+    }
     const answer = deleteOne(invocation, target, dryRun, grace)
     const missing = isKubectlError(answer) && flags.on('ignore-not-found') && isNotFound(answer)
     if (isKubectlError(answer) && !missing) return answer
