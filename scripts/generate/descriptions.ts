@@ -11,10 +11,19 @@ import { MACHINERY, MODELS } from './packages.ts'
 
 type Texts = Readonly<Record<string, string>>
 
-function textsOf(directories: ModelDirectories, type: string): Texts | undefined {
+/** The package follows Kubernetes with a delay. `kubectl explain` prints this, so that an empty text is not mistaken for the real one. */
+const NOT_DESCRIBED = 'kubefold does not model the description of this part of the API.'
+
+const TYPE_META_FIELDS = ['kind', 'apiVersion']
+
+/** A field that the package has without a text has none upstream either. */
+function textsOf(directories: ModelDirectories, type: string): Texts {
   const model = modelType(directories, type)
-  if (!model) return undefined
-  return Object.fromEntries([['', model.description], ...model.fields].filter(([, text]) => text))
+  const fields = Object.keys(typeOf(type).fields).map((name) => {
+    const text = model?.fields.get(name)
+    return [name, text ?? (TYPE_META_FIELDS.includes(name) ? '' : NOT_DESCRIBED)]
+  })
+  return Object.fromEntries([['', model?.description ?? NOT_DESCRIBED], ...fields].filter(([, text]) => text))
 }
 
 /** The package describes `kind` and `apiVersion` only on types where they have no fixed value, such as this one. */
@@ -30,12 +39,9 @@ const scalarText = ({ machinery }: ModelDirectories, name: string): string =>
   firstComment(readFileSync(join(machinery, `${name.split('.').slice(4).join('/')}.d.ts`), 'utf8'))
 
 function descriptions(directories: ModelDirectories): Descriptions {
-  const typeMeta = textsOf(directories, HAS_TYPE_META) ?? {}
+  const typeMeta = textsOf(directories, HAS_TYPE_META)
   const found: Record<string, Texts> = {}
-  for (const type of allTypes()) {
-    const texts = textsOf(directories, type)
-    if (texts) found[type] = withTypeMeta(texts, type, typeMeta)
-  }
+  for (const type of allTypes()) found[type] = withTypeMeta(textsOf(directories, type), type, typeMeta)
   for (const name of namedScalars()) found[name] = { '': scalarText(directories, name) }
   return found
 }
