@@ -21,6 +21,7 @@ import type { ApiRequest, Change } from '../client/controller.ts'
 import { LEASE_NAMESPACE, LEASES } from '../kinds/core/node/node.ts'
 import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
 import { jsonEquals } from '../std/json-value.ts'
+import { minorOf } from '../std/kubernetes-version.ts'
 import { lazyPart } from '../std/part.ts'
 import { sortedKeys, visitSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
@@ -59,15 +60,29 @@ const updateKubelet = (ctx: NodeContext, change: Partial<Kubelet>): void => {
   ctx.machine = { ...ctx.machine, kubelet: { ...ctx.machine.kubelet, ...change } }
 }
 
-/** Node Events use the Node's name as its UID, under which `kubectl describe` also looks. The real kubelet uses the UID once it knows it. */
-export const nodeReference = ({ machine }: NodeContext): KubeObject => ({
+const referenceWithUid = (name: string, uid: string): KubeObject => ({
   apiVersion: 'v1',
   kind: 'Node',
-  metadata: { name: machine.name, uid: machine.name, resourceVersion: '', creationTimestamp: '' },
+  metadata: { name, uid, resourceVersion: '', creationTimestamp: '' },
 })
 
+/**
+ * The Node of an Event that the real kubelet records without a UID. Here the name takes its place, so that `kubectl describe node` finds
+ * the Event.
+ */
+export const nodeReference = ({ machine: { name } }: NodeContext): KubeObject => referenceWithUid(name, name)
+
+const FIRST_MINOR_WITH_NODE_UID = 37
+
+/** The Node of an Event of the kubelet's main loops, which use its UID once they know it. */
+export function registeredNodeReference(ctx: NodeContext): KubeObject {
+  const { name, kubelet, kubernetesVersion } = ctx.machine
+  const usesUid = minorOf(kubelet.version ?? kubernetesVersion) >= FIRST_MINOR_WITH_NODE_UID
+  return usesUid && kubelet.nodeUid ? referenceWithUid(name, kubelet.nodeUid) : nodeReference(ctx)
+}
+
 const recordNodeEvent = (ctx: NodeContext, reason: string, message: string): void =>
-  recordEvent(ctx, nodeReference(ctx), 'Normal', reason, message)
+  recordEvent(ctx, registeredNodeReference(ctx), 'Normal', reason, message)
 
 const NO_PRESSURE_REASONS = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'] as const
 
@@ -86,7 +101,13 @@ export function kubeletStarted(ctx: NodeContext): void {
   recordNodeEvent(ctx, 'Starting', 'Starting kubelet.')
   for (const reason of NO_PRESSURE_REASONS)
     recordNodeEvent(ctx, reason, `Node ${ctx.machine.name} status is now: ${reason}`)
-  recordNodeEvent(ctx, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
+  recordEvent(
+    ctx,
+    nodeReference(ctx),
+    'Normal',
+    'NodeAllocatableEnforced',
+    'Updated Node Allocatable limit across pods',
+  )
   register(ctx)
   resetBackOffs(ctx)
   resumePods(ctx, readmissionFailures(ctx))
@@ -273,7 +294,7 @@ function recordReboot(ctx: NodeContext): void {
   const stored = ctx.env.view.get<Node>('nodes', name)?.status?.nodeInfo?.bootID
   if (!stored || stored === identity.bootId) return
   const message = `Node ${name} has been rebooted, boot id: ${identity.bootId}`
-  recordEvent(ctx, nodeReference(ctx), 'Warning', 'Rebooted', message)
+  recordEvent(ctx, registeredNodeReference(ctx), 'Warning', 'Rebooted', message)
 }
 
 const editedStatus = lazyPart<typeof import('./kubelet/status/edited-node-status.ts')>('host')

@@ -172,7 +172,7 @@ function podsText(node: JsonObject, pods: readonly JsonObject[], nowUnix: Millis
   ].join('')
 }
 
-/** Controllers record a Node's Events under its UID, but the kubelet uses the Node's name as the UID. */
+/** Some of the kubelet's Events have the Node's name as their UID, so kubectl searches under both. */
 function nodeEvents(request: DescribeRequest): readonly JsonObject[] | undefined {
   const byUid = searchEvents(request)
   const renamed = withJsonAtPath(

@@ -14,7 +14,7 @@ import { deleteSorted, sortedValues } from '../../../std/sorted.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import type { Machine } from '../../machine-state.ts'
 import { type NodeContext, recordEvent, storeRecord } from '../../node-context.ts'
-import { nodeReference, scheduleNodeStatusUpdate } from '../../node-registration.ts'
+import { nodeReference, registeredNodeReference, scheduleNodeStatusUpdate } from '../../node-registration.ts'
 import { type ImageOnDisk, imageOf, imageOnDisk } from '../../runtime/image-store.ts'
 import { freeDisk } from '../../runtime/node-usage.ts'
 import { recordsIn } from '../compact-pod.ts'
@@ -130,6 +130,6 @@ export function collectImages(ctx: NodeContext, { images, imageGcFailures }: Evi
   if (freed >= bytesToFree) return 0
   const message = `Insufficient free disk space on the node's image filesystem (${percent}% of ${formatSize(capacity)} used). Failed to free sufficient space by deleting unused images (freed ${freed} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.`
   recordEvent(ctx, nodeReference(ctx), 'Warning', 'FreeDiskSpaceFailed', message)
-  if (imageGcFailures > 0) recordEvent(ctx, nodeReference(ctx), 'Warning', 'ImageGCFailed', message)
+  if (imageGcFailures > 0) recordEvent(ctx, registeredNodeReference(ctx), 'Warning', 'ImageGCFailed', message)
   return imageGcFailures + 1
 }
