@@ -1,6 +1,6 @@
 /**
  * Recognises a container command that fails whatever its image contains, such as `sh -c "echo no; exit 1"`. The shell
- * runs such a command in place of the stand-in, which would succeed.
+ * runs such a command in place of the stand-in, which would succeed. It also recognises the opposite, such as `true`.
  */
 import { parseScript } from '../../shell/parse.ts'
 import type { Pipeline, Script, Word } from '../../shell/syntax.ts'
@@ -78,13 +78,36 @@ function reachesUnclosedCommand(text: string, programsEnd: boolean): boolean {
 export const isCommandLine = (executable: string): boolean =>
   /^[\w.-]+ +[^/]+$|^[\w./-]+ +(?:--?\w|\.?\/)/.test(executable) && !/\\|\$\(|\{\{/.test(executable)
 
-/** @param programsEnd The container is meant to complete, so the programs that it runs are not servers. */
-export function plainlyFails([program = '', ...args]: readonly string[], programsEnd: boolean): boolean {
-  if (!SHELLS.test(baseName(program))) return baseName(program) === 'false'
+interface ShellCall {
+  readonly options: readonly string[]
+  readonly text: string
+}
+
+/** The script of a command such as `sh -ec "…"`. */
+function shellCallOf([program = '', ...args]: readonly string[]): ShellCall | undefined {
   const scriptIndex = args.findIndex((arg) => !/^(?:-|pipefail$|errexit$)/.test(arg))
   const options = args.slice(0, scriptIndex)
-  const text = args[scriptIndex] ?? ''
-  if (!options.some((option) => /^-[a-z]*c/.test(option))) return false
+  const runsScript = SHELLS.test(baseName(program)) && options.some((option) => /^-[a-z]*c/.test(option))
+  return runsScript ? { options, text: args[scriptIndex] ?? '' } : undefined
+}
+
+const isTrivial = ([program = '', ...args]: readonly string[]): boolean =>
+  TRIVIAL_COMMANDS.includes(baseName(program)) || (program === 'exit' && args.join() === '0')
+
+/** Whether a command succeeds without asking anything of the application, as `true` and `sh -c "echo ok"` do. */
+export function plainlySucceeds(argv: readonly string[]): boolean {
+  const call = shellCallOf(argv)
+  if (!call) return isTrivial(argv)
+  const parsed = parseScript(call.text)
+  if (!('script' in parsed) || UNCERTAIN_SYNTAX.test(call.text) || /[<>]/.test(call.text)) return false
+  return parsed.script.every(({ pipelines }) => pipelines.every(({ pipeline }) => isTrivial(simpleCommandOf(pipeline))))
+}
+
+/** @param programsEnd The container is meant to complete, so the programs that it runs are not servers. */
+export function plainlyFails(argv: readonly string[], programsEnd: boolean): boolean {
+  const call = shellCallOf(argv)
+  if (!call) return baseName(argv[0] ?? '') === 'false'
+  const { options, text } = call
   const parsed = parseScript(text)
   if ('incomplete' in parsed) return reachesUnclosedCommand(text, programsEnd)
   return 'script' in parsed && scriptFails(parsed.script, options, programsEnd)

@@ -4,6 +4,7 @@
  */
 
 import { getEnv, type ProgramOutput } from '../../../images/program.ts'
+import { plainlySucceeds } from '../../../images/stand-in/failing-command.ts'
 import { sleepsIn } from '../../../kinds/core/pod/lifecycle.ts'
 import { sum } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
@@ -31,7 +32,7 @@ function requestOf(host: NodeHost): ProbedRequest | undefined {
 
 /** The state is the result of a probe that waits for its response. */
 function startProbe(host: NodeHost): readonly [ProgramOutput | null, ProgramOutput] {
-  if (!isUp(host)) return [null, STARTING]
+  if (!isUp(host)) return [null, plainlySucceeds(host.argv) ? { exit: 0 } : STARTING]
   const { ctx, podRecord, running } = host.nodeState()
   const request = ctx.machine.traffic && requestOf(host)
   if (!request) return [null, { exit: 0 }]
@@ -44,7 +45,7 @@ function startProbe(host: NodeHost): readonly [ProgramOutput | null, ProgramOutp
   return [result, { wakeAt: host.now() + Math.ceil(response.time) }]
 }
 
-/** A probe passes once the container has started up, unless it sends a request that fails. */
+/** A probe passes once the container has started up, unless it sends a request that fails. One such as `true` passes at once. */
 export const standInProbe: NodeProgram<ProgramOutput | null> = {
   ignoresEnvironment: true,
   run: (result, _input, host) => (result ? [null, result] : startProbe(host)),
