@@ -41,6 +41,8 @@ interface Union {
 /** Together, these decide when a container gets requests, and when it is restarted. */
 const START_FIELDS: readonly string[] = ['startupProbe', 'readinessProbe', 'livenessProbe', 'minReadySeconds']
 
+const PROBE_SETTINGS = /(Seconds|Threshold)$/
+
 const UNIONS: readonly Union[] = [
   { path: /\.projected\.sources\.\d+$/, replacement: { downwardAPI: {} }, isInput: true },
   { path: /\.volumes\.\d+$/, settings: /^name$/, isInput: true },
@@ -49,7 +51,8 @@ const UNIONS: readonly Union[] = [
   { path: /\.lifecycle\.preStop$/, relatedFields: ['lifecycle', 'terminationGracePeriodSeconds'] },
   // A container is not probed, and so not ready, until this hook has ended.
   { path: /\.lifecycle\.postStart$/, relatedFields: START_FIELDS },
-  { path: /\.(liveness|readiness|startup)Probe$/, settings: /(Seconds|Threshold)$/, relatedFields: START_FIELDS },
+  { path: /\.(readiness|startup)Probe$/, settings: PROBE_SETTINGS, relatedFields: START_FIELDS },
+  { path: /\.livenessProbe$/, settings: PROBE_SETTINGS },
 ]
 
 const unionAround = (path: FieldPath): Union | undefined =>
@@ -58,7 +61,7 @@ const unionAround = (path: FieldPath): Union | undefined =>
 /** Whether the field is a source of variables or files, without which the real program may not start. */
 export const isContainerInput = (path: FieldPath): boolean => unionAround(path)?.isInput === true
 
-/** The names of the other fields that may get the blame if this one is left out. */
+/** The names of the other fields that may get the blame if the probe or hook around this one is left out with it. */
 export const fieldsRelatedTo = (path: FieldPath): readonly string[] => unionAround(path)?.relatedFields ?? []
 
 function withValidUnion(object: JsonObject, removed: FieldPath): JsonObject {

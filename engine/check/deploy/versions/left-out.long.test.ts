@@ -90,6 +90,14 @@ describe('a Check', () => {
     expect(findings).not.toMatch(/has no|Add a/)
   })
 
+  test.each([
+    ['a liveness probe', { livenessProbe: NEW_ACTION }],
+    ['a setting of a probe that still runs', { startupProbe: { exec: { command: ['true'] }, madeUpSetting: 1 } }],
+    ['an empty default', { madeUpDefault: '' }],
+  ])('is still broken by a missing readiness probe if %s is left out', (_, container) =>
+    expect(resultOf(SLOW_ROLLOUT, dumpOf({ ...container, lifecycle: PRE_STOP }))).toMatchObject({ verdict: 'broken' }),
+  )
+
   test('is still broken by another mistake', () => {
     const deletion = {
       steps: [{ run: 'kubectl delete pod -l app=web' }],

@@ -5,6 +5,7 @@
  */
 
 import { lazy, lazyTable } from '../../../std/cache.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { mayBeMeant, withEvidence } from '../../findings/doubts.ts'
 import { unknownFieldRule } from '../../findings/manifests/unknown-field.ts'
 import { featureGateRule } from '../../findings/versions/feature-gate.ts'
@@ -17,7 +18,7 @@ import type { Finding } from '../../model/findings/finding.ts'
 import { withDoubts } from '../../model/findings/grade.ts'
 import type { Assumption } from '../../model/objects/assumption.ts'
 import { type FieldPath, titleOf } from '../../model/objects/identity.ts'
-import { leftOutFieldText } from '../../model/objects/left-out-field.ts'
+import { type LeftOutField, leftOutFieldText } from '../../model/objects/left-out-field.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { dropsUnknownFields } from '../../model/objects/unknown-fields.ts'
 import { isAvailableIn } from '../../model/versions/availability.ts'
@@ -29,6 +30,7 @@ import {
   SIMULATED_MINOR,
 } from '../../model/versions/kubernetes-version.ts'
 import { type Compatibility, compatibilityOf, type TargetCluster } from './compatibility.ts'
+import { hasEffect } from './differences.ts'
 import { explainForVersion, withGateHint, withNewerClusterDoubts, withVersionHints } from './explain.ts'
 import { fieldsRelatedTo, isContainerInput } from './leave-out.ts'
 
@@ -52,6 +54,19 @@ const leftOutMessage = ({ minor, isNewerThanKnown }: TargetCluster): string =>
     ? LEFT_OUT_OF_UNCHECKED
     : `Kubernetes ${minorText(minor)} has this and ${minorText(SIMULATED_MINOR)} does not. It was checked against the schema, and left out of the simulation.`
 
+/** An empty value that a newer server has filled in causes no harm, unless the probe or hook around it had to go too. */
+function asPossibleCause(
+  manifest: Manifest,
+  simulated: JsonObject | undefined,
+  path: FieldPath,
+): readonly LeftOutField[] {
+  const object = titleOf(manifest)
+  const isParentLeftOut = !simulated || jsonAtPath(simulated, ...path.slice(0, -1)) === undefined
+  if (isParentLeftOut) return [{ object, path, relatedFields: fieldsRelatedTo(path) }]
+  const value = jsonAtPath(manifest.object, ...path) ?? null
+  return hasEffect(String(path.at(-1)), value) ? [{ object, path, relatedFields: [] }] : []
+}
+
 /** Records the findings of a manifest, and what the simulated cluster gets in its place: a reduced object, or nothing. */
 function planInput(setup: ClusterSetup, manifest: Manifest, judge: Judge, whenLeftOut: string): void {
   const { findings, leftOut, simulated } = judge(manifest, dropsUnknownFields(setup.ignoresUnknownFields, manifest))
@@ -61,7 +76,7 @@ function planInput(setup: ClusterSetup, manifest: Manifest, judge: Judge, whenLe
   if (rejections.length === 0) {
     for (const path of leftOut) {
       setup.assumptions.push(leftOutAssumption(manifest, path, message))
-      setup.leftOutFields.push({ object: titleOf(manifest), path, relatedFields: fieldsRelatedTo(path) })
+      setup.leftOutFields.push(...asPossibleCause(manifest, simulated, path))
     }
   }
   if (leftOut.some(isContainerInput)) setup.usingPlaceholders.add(manifest)

@@ -11,13 +11,17 @@ export interface LeftOutField {
   readonly object: string
   /** The empty path stands for the whole object. */
   readonly path: FieldPath
-  /** The names of other fields of the object that may get the blame for its absence, as the liveness probe does for a startup probe. */
+  /** The names of other fields of its container or Pod that may get the blame for its absence, as the liveness probe does for a startup probe. */
   readonly relatedFields: readonly string[]
 }
 
 /** For example, `spec.scheduling of Deployment shop/web`. */
 export const leftOutFieldText = ({ object, path }: Pick<LeftOutField, 'object' | 'path'>): string =>
   path.length > 0 ? `${pathText(path)} of ${object}` : object
+
+/** For example, `initContainers.0`. Undefined for a field of the Pod or its workload. */
+const containerOf = (path: readonly string[]): string | undefined =>
+  /(?:^|\.)((?:containers|initContainers)\.\d+)(?:\.|$)/.exec(path.join('.'))?.[1]
 
 /**
  * Returns the left-out field whose absence may be the real cause of a harm.
@@ -34,6 +38,8 @@ export function leftOutFieldBehind(
     if (candidate.object !== object) return false
     const path = candidate.path.map(String)
     const overlaps = hasPathPrefix(path, blamed) || hasPathPrefix(blamed, path)
-    return overlaps || blamed.some((step) => candidate.relatedFields.includes(step))
+    if (overlaps) return true
+    const isInOtherContainer = containerOf(blamed) !== undefined && containerOf(blamed) !== containerOf(path)
+    return !isInOtherContainer && blamed.some((step) => candidate.relatedFields.includes(step))
   })
 }
