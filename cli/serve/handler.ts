@@ -24,6 +24,7 @@ import { kubeletDialError, logOptions, logText } from '../../engine/cluster/kube
 import type { World } from '../../engine/cluster/world.ts'
 import type { Store } from '../../engine/etcd/store.ts'
 import type { ClientFaults } from '../../engine/library/client-fault-types.ts'
+import { warningValue } from '../../engine/std/http.ts'
 import { describeColumn } from '../simulation/column-descriptions.ts'
 import type { LiveWorld } from '../simulation/live-world.ts'
 import { certifiedUser, hasOnlyRejectedCertificate } from './client-certificate.ts'
@@ -151,10 +152,7 @@ export async function handleRequest(
     if (hasOnlyRejectedCertificate(incoming)) return sendResponse(incoming, outgoing, statusResponse(unauthorized()))
     const user = authenticate(incoming, ctx.tokens)
     if (user && ctx.unsentWarnings?.length)
-      outgoing.setHeader(
-        'Warning',
-        ctx.unsentWarnings.splice(0).map((text) => `299 - ${JSON.stringify(text)}`),
-      )
+      outgoing.setHeader('Warning', ctx.unsentWarnings.splice(0).map(warningValue))
     respond(ctx, incoming, outgoing, await dispatchRequest(ctx, incoming.socket, httpRequestFrom(incoming, body), user))
   } catch (error) {
     if (outgoing.destroyed || outgoing.headersSent) return void outgoing.destroy()

@@ -7,6 +7,7 @@ import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/mess
 import { readProtobuf } from '../../engine/apiserver/http/protobuf.ts'
 import { settingsWithoutController } from '../../engine/kinds/unmodelled-settings.ts'
 import { settingNotice } from '../../engine/kubectl/unmodelled-warnings.ts'
+import { warningValue } from '../../engine/std/http.ts'
 import { isMap } from '../../engine/std/json-value.ts'
 
 const WRITE_METHODS: readonly string[] = ['POST', 'PUT', 'PATCH']
@@ -25,7 +26,7 @@ export function withMissingControllerWarnings({ method, path }: HttpRequest, res
   if (!WRITE_METHODS.includes(method) || !AFFECTED_GROUPS.test(path) || response.code >= 300) return response
   const object = objectIn(response)
   if (!isMap(object)) return response
-  const added = settingsWithoutController(object).map((setting) => `299 - ${JSON.stringify(settingNotice(setting))}`)
+  const added = settingsWithoutController(object).map((setting) => warningValue(settingNotice(setting)))
   if (added.length === 0) return response
   const warnings = [response.headers.Warning ?? [], added].flat()
   return { ...response, headers: { ...response.headers, Warning: warnings } }

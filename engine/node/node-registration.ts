@@ -21,7 +21,6 @@ import type { ApiRequest, Change } from '../client/controller.ts'
 import { LEASE_NAMESPACE, LEASES } from '../kinds/core/node/node.ts'
 import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
 import { jsonEquals } from '../std/json-value.ts'
-import { minorOf } from '../std/kubernetes-version.ts'
 import { lazyPart } from '../std/part.ts'
 import { sortedKeys, visitSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
@@ -41,6 +40,7 @@ import {
 } from './kubelet/pod-record.ts'
 import { requestSync } from './kubelet/pod-worker.ts'
 import { resumeProbeWorkers } from './kubelet/prober/worker.ts'
+import { kubeletHas } from './kubelet/release.ts'
 import { withStoredReadiness } from './kubelet/status/reconcile-readiness.ts'
 import { retryStatusUpdate } from './kubelet/status/status-manager.ts'
 import type { Kubelet } from './machine-state.ts'
@@ -72,13 +72,11 @@ const referenceWithUid = (name: string, uid: string): KubeObject => ({
  */
 export const nodeReference = ({ machine: { name } }: NodeContext): KubeObject => referenceWithUid(name, name)
 
-const FIRST_MINOR_WITH_NODE_UID = 37
-
 /** The Node of an Event of the kubelet's main loops, which use its UID once they know it. */
 export function registeredNodeReference(ctx: NodeContext): KubeObject {
-  const { name, kubelet, kubernetesVersion } = ctx.machine
-  const usesUid = minorOf(kubelet.version ?? kubernetesVersion) >= FIRST_MINOR_WITH_NODE_UID
-  return usesUid && kubelet.nodeUid ? referenceWithUid(name, kubelet.nodeUid) : nodeReference(ctx)
+  const { machine } = ctx
+  const uid = kubeletHas(machine, 'node-uid-in-events') ? machine.kubelet.nodeUid : null
+  return referenceWithUid(machine.name, uid ?? machine.name)
 }
 
 const recordNodeEvent = (ctx: NodeContext, reason: string, message: string): void =>

@@ -74,3 +74,6 @@ export function decodePercent(text: string): string {
 
 /** The error of Go's HTTP client for an HTTPS request to a plain HTTP port. */
 export const GO_LACKS_TLS = 'http: server gave HTTP response to HTTPS client'
+
+/** The value of a `Warning` header, as the API server writes it. */
+export const warningValue = (text: string): string => `299 - ${JSON.stringify(text)}`

@@ -13,6 +13,7 @@ import type { IncludeObject } from '../../api/table.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { randomUid } from '../../std/draw.ts'
 import { parseDuration } from '../../std/duration.ts'
+import { warningValue } from '../../std/http.ts'
 import type { JsonValue } from '../../std/json-value.ts'
 import { getOwn } from '../../std/own.ts'
 import { formatYaml } from '../../std/yaml.ts'
@@ -83,7 +84,7 @@ const retryAfter = (body: unknown): Readonly<Record<string, string>> => {
 }
 
 const warningHeader = (warnings: readonly string[]): Readonly<Record<string, readonly string[]>> =>
-  warnings.length === 0 ? {} : { Warning: warnings.map((text) => `299 - ${JSON.stringify(text)}`) }
+  warnings.length === 0 ? {} : { Warning: warnings.map(warningValue) }
 
 /** Serialises YAML or protobuf. Returns undefined to fall back to JSON. */
 function textIn(mediaType: string, body: Draft): string | undefined {

@@ -18,6 +18,8 @@ const SINCE_MINOR = {
   'resized-memory-request': 37,
   /** Exec probes go on while a Pod terminates. Earlier kubelets cancel them, so that their result is unknown. */
   'exec-probes-during-termination': 37,
+  /** The kubelet's main loops record their Events about the Node under its UID. */
+  'node-uid-in-events': 37,
 } as const
 
 const versionOf = ({ kubelet, kubernetesVersion }: Machine): string => kubelet.version ?? kubernetesVersion

@@ -12,6 +12,7 @@ import { withOwner } from '../../../helm/kube-client.ts'
 import { threeWayPatch, withoutNulls } from '../../../kubectl/commands/apply/client-side.ts'
 import { lastAppliedOf, withAppliedConfiguration } from '../../../kubectl/commands/apply/configuration.ts'
 import { entriesOf, transferOwnership } from '../../../kubectl/commands/apply/migration.ts'
+import { warningValue } from '../../../std/http.ts'
 import {
   isList,
   isMap,
@@ -96,7 +97,7 @@ function applyDecoded(run: DeliveryRun, request: WriteRequest): HttpResponse {
   const { object, strictErrors, error } = decode(request.object, request.served.type, 'Warn')
   if (error !== undefined || strictErrors.length === 0) return applyServerSide(run, request)
   const response = applyServerSide(run, { ...request, object: object as JsonObject })
-  const warnings = strictErrors.map((text) => `299 - ${JSON.stringify(text)}`)
+  const warnings = strictErrors.map(warningValue)
   return { ...response, headers: { ...response.headers, Warning: warnings.concat(response.headers.Warning ?? []) } }
 }
 

@@ -9,10 +9,7 @@ import type { FieldError } from '../../../api/field-error.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { invalid, invalidWithoutValue } from '../../../api/validate/field-errors.ts'
 import { decodeBase64 } from '../../../std/base64.ts'
-import { type DerValue, derValues } from '../../../std/der.ts'
-
-const SEQUENCE = 0x30
-const INTEGER = 0x02
+import { type DerValue, derValues, TAGS } from '../../../std/der.ts'
 
 /** Object identifiers, as their encoded bytes. */
 const RSA = '42,134,72,134,247,13,1,1,1'
@@ -24,7 +21,7 @@ const P224 = '43,129,4,0,33'
 const RSA_BITS = [3072, 4096]
 
 const childrenOf = (value: DerValue | undefined): readonly DerValue[] =>
-  value?.tag === SEQUENCE ? derValues(value.bytes) : []
+  value?.tag === TAGS.sequence ? derValues(value.bytes) : []
 
 /** The SubjectPublicKeyInfo of a base64-encoded request, or undefined if the request is malformed. */
 export function requestedKey(request: string): DerValue | undefined {
@@ -36,7 +33,7 @@ export function requestedKey(request: string): DerValue | undefined {
 /** The first byte of a bit string counts its unused bits, and an integer may begin with a zero for its sign. */
 function modulusBits(key: DerValue | undefined): number | undefined {
   const [modulus, exponent] = childrenOf(derValues(key?.bytes.slice(1) ?? [])[0])
-  if (modulus?.tag !== INTEGER || exponent?.tag !== INTEGER) return undefined
+  if (modulus?.tag !== TAGS.integer || exponent?.tag !== TAGS.integer) return undefined
   return 8 * (modulus.bytes.length - (modulus.bytes[0] === 0 ? 1 : 0))
 }
 

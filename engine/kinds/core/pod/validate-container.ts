@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateContainerCommon, validateContainers,
  * validateInitContainers)
+ * Left out: upstream allows an update to keep `RestartContainer` on an init container that had it before v1.37.
  */
 import type { FieldError } from '../../../api/field-error.ts'
 import type {

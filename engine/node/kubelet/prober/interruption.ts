@@ -1,4 +1,4 @@
-/** Ends the probes that are in flight when their container exits or their Pod is deleted. */
+/** Ends the probes that are in flight when their container exits or their Pod is deleted. From v1.37 on, an exec probe survives the deletion. */
 import type { Container, Probe } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'
 import { type NodeContext, scheduleAfter } from '../../node-context.ts'

@@ -22,7 +22,7 @@ import type {
 import { CERTIFICATE } from '../../../kinds/core/serviceaccount/certificate.ts'
 import { encodeBase64, utf8Bytes } from '../../../std/base64.ts'
 import { certificateRequestText, pemBytes, pemText } from '../../../std/certificate.ts'
-import { derOf } from '../../../std/der.ts'
+import { derOf, TAGS } from '../../../std/der.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { hexId } from '../../../std/hex-id.ts'
 import { type NodeContext, recordEvent } from '../../node-context.ts'
@@ -81,8 +81,6 @@ const secretOf = ({ env }: NodeContext, { pod, volume, index }: CertificateSourc
 const requestNameOf = (ctx: NodeContext, source: CertificateSource): string =>
   `req-${secretOf(ctx, source).slice(0, 5)}`
 
-const SEQUENCE = 0x30
-const INTEGER = 0x02
 const RSA_EXPONENT = [1, 0, 1]
 /** The smallest modulus that the API server accepts has 3072 bits. */
 const MODULUS_BYTES = 384
@@ -91,7 +89,7 @@ const MODULUS_BYTES = 384
 function keyOf(ctx: NodeContext, source: CertificateSource): readonly number[] {
   const middle = utf8Bytes(''.padEnd(MODULUS_BYTES - 2, secretOf(ctx, source)))
   // The leading zero makes the integer positive.
-  return derOf(SEQUENCE, derOf(INTEGER, [0, 0xff, ...middle, 1]), derOf(INTEGER, RSA_EXPONENT))
+  return derOf(TAGS.sequence, derOf(TAGS.integer, [0, 0xff, ...middle, 1]), derOf(TAGS.integer, RSA_EXPONENT))
 }
 
 function createRequest(ctx: NodeContext, source: CertificateSource): void {

@@ -7,7 +7,7 @@
  * Upstream: x509v3_config(5) of OpenSSL 3.0
  */
 import { utf8Bytes } from '../../../std/base64.ts'
-import { derOf } from '../../../std/der.ts'
+import { derOf, TAGS } from '../../../std/der.ts'
 import { parseIpv4 } from '../../../std/ipv4.ts'
 import { raiseIgnored } from '../../../std/notice.ts'
 import { getOwn, hasOwn } from '../../../std/own.ts'
@@ -18,7 +18,6 @@ import {
   KEY_USAGES,
   NAME_TAGS,
   PURPOSES,
-  TAGS,
 } from './extensions.ts'
 import type { Sections } from './subject.ts'
 

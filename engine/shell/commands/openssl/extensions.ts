@@ -5,9 +5,7 @@
  */
 import { textOfUtf8 } from '../../../std/base64.ts'
 import { pemBytes, pemText } from '../../../std/certificate.ts'
-import { type DerValue, derOf, derValues } from '../../../std/der.ts'
-
-export const TAGS = { boolean: 1, integer: 2, bits: 3, bytes: 4, object: 6, sequence: 0x30, set: 0x31 } as const
+import { type DerValue, derOf, derValues, TAGS } from '../../../std/der.ts'
 
 /** The tags of the kinds of alternative names. */
 export const NAME_TAGS: Readonly<Record<string, number>> = { email: 0x81, DNS: 0x82, URI: 0x86, IP: 0x87 }
