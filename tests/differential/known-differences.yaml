@@ -1,4 +1,4 @@
-# The recordings in known-differences/, each with what differs. Those named after a seed gave the figures in docs/accuracy.md, and are not shrunk.
+# The recordings in known-differences/, each with what differs. Those named after a seed are from runs that were measured, and are not shrunk.
 last-status-in-terminating-namespace: A StatefulSet whose claim is rejected still counts a Pod that the namespace controller has deleted.
 finalizer-order-of-disowned-job-pod: The real tracking finalizer comes first after the Job has adopted the Pod again.
 traffic-policy-of-deleted-external-name: The real response to a deletion shows the internalTrafficPolicy that reads leave out.
@@ -25,6 +25,15 @@ pod-seed-9000-55: When all containers restart in place, the real init container 
 pod-seed-9000-127: kubefold reports a FailedMount for a deleted Secret, and the real kubelet does not.
 pod-seed-9000-154: A server that is stopped before it listens exits with 2 on the real node and with 0 in kubefold, and the restarts then differ.
 pod-seed-6-40: An exec probe reaches a container just after it has exited. The real error says that no task is running, and kubefold has no such Event.
+pod-seed-7-19: A container with a preStop hook gets a new image, and is killed a second later. The real one has already exited on SIGTERM, and kubefold's has not.
+pod-seed-7-51: A server is unhealthy for four seconds. A real readiness probe falls into them in every run, and none of kubefold's does.
+pod-seed-7-55: A gRPC probe of a terminating Pod times out on the real node, and kubefold has no such Event.
 session-list-order-in-overwrite-error: The real error of `apply --overwrite=false` sorts a list of strings that it has compared, and kubefold keeps its order.
 session-seed-3-13: An error about an unknown field quotes the patch. The real one lacks the directives for the list of containers, and kubefold's has them.
 session-seed-3-223: After `replace --force` of a headless Service, the real EndpointSlice has a last-change-trigger-time, and kubefold's has none.
+session-seed-4-1: An error about an unknown field quotes the patch. The real one lacks the directives for the list of containers, and kubefold's has them.
+session-seed-4-95: After a client-side apply has been migrated to a server-side one, the real manager owns the map of labels itself, and kubefold's only its keys.
+session-seed-4-143: During `replace --force`, the real controller deletes the Endpoints before the Service is back. In kubefold, no time passes between the two requests.
+session-seed-4-173: The same race as in session-seed-4-143.
+session-seed-4-179: The same race, during `apply --force`.
+session-seed-4-246: The same race, for a headless Service.
