@@ -13,7 +13,8 @@ import type { Finding } from '../model/findings/finding.ts'
 import { indexManifests, type ManifestIndex } from '../model/objects/inventory.ts'
 import type { Workload } from '../model/objects/workload.ts'
 import { movesFromVolumes } from '../rules/effects/unreachable-volumes.ts'
-import { type ApplicationVersion, kustomizationsIn } from './select/unchanged.ts'
+import { kustomizationsIn } from './select/source-files.ts'
+import type { ApplicationVersion } from './select/unchanged.ts'
 
 const PATCH_FIELDS = ['patches', 'patchesStrategicMerge']
 

@@ -17,7 +17,7 @@ import { builtInKindOf, groupOf, kindOf, nameOf } from '../../model/objects/iden
 import { isCrd } from '../../model/objects/kinds.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import type { ApplicationPair } from '../select/pairs.ts'
-import { haveSameFiles } from '../select/unchanged.ts'
+import { haveSameFiles } from '../select/source-files.ts'
 import { mayUseAnyObject } from '../select/whole-input.ts'
 
 /** `schemas` for `schemas/crd-{{.ResourceKind}}.json`. */

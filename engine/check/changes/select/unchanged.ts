@@ -5,22 +5,20 @@
  * Any change to its files or values therefore counts.
  */
 
-import { lazy, memoize, memoizeWithDependency, optimizationsEnabled } from '../../../std/cache.ts'
+import { lazy, memoizeWithDependency, optimizationsEnabled } from '../../../std/cache.ts'
 import { isMap, jsonEquals } from '../../../std/json-value.ts'
 import { NO_NODES, startCluster } from '../../deploy/apply/start.ts'
 import type { ApplicationOptions } from '../../deploy/cluster/installation.ts'
 import { isCreatedNamespace } from '../../load/argocd/sync-steps.ts'
-import { referenceFinder } from '../../load/files/kustomize-references.ts'
-import { kustomizationFile } from '../../load/files/source-folders.ts'
 import type { Application } from '../../model/applications/application.ts'
-import { type FileTree, isFile, isFolder, sortedNames } from '../../model/files/file-tree.ts'
+import type { FileTree } from '../../model/files/file-tree.ts'
 import type { Outline } from '../../model/files/outline.ts'
-import { join } from '../../model/files/paths.ts'
 import { stableMessage } from '../../model/findings/stable-text.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
-import { haveSameBytes, isSameData } from '../../queries/same-data.ts'
+import { isSameData } from '../../queries/same-data.ts'
 import { dependenciesOf, gitOpsObjectInputsOf, settingsAndSchemasOf } from './dependencies.ts'
 import { objectKey } from './pairs.ts'
+import { haveSameSourceFiles } from './source-files.ts'
 import { missingObjectCausesOf } from './unrendered.ts'
 
 /** An application in one revision. */
@@ -73,50 +71,6 @@ function haveSameUpgrade({ delivery: old }: Application, { delivery: next }: App
     jsonEquals(sortedObjects(before.manifests), sortedObjects(after.manifests)) &&
     jsonEquals(before.findings.map(stableMessage), after.findings.map(stableMessage))
   )
-}
-
-/** Symbolic links may form a loop. */
-const MAX_DEPTH = 12
-
-export function haveSameFiles(old: FileTree, next: FileTree, path: string, depth = 0): boolean {
-  if (isFile(old, path) && isFile(next, path)) return haveSameBytes(old.read(path), next.read(path))
-  if (!isFolder(old, path) || !isFolder(next, path)) return !old.stat(path) === !next.stat(path)
-  const names = [...new Set([...sortedNames(old, path), ...sortedNames(next, path)])].filter((name) => name !== '.git')
-  return depth < MAX_DEPTH && names.every((name) => haveSameFiles(old, next, join(path, name), depth + 1))
-}
-
-/** Flux also builds the kustomizations below a folder that has none. */
-export function kustomizationsIn(files: FileTree, path: string, depth = 0): readonly string[] {
-  if (!isFolder(files, path) || depth >= MAX_DEPTH) return []
-  if (kustomizationFile(files, path)) return [path]
-  return sortedNames(files, path)
-    .filter((name) => name !== '.git')
-    .flatMap((name) => kustomizationsIn(files, join(path, name), depth + 1))
-}
-
-const referencesIn = memoize(referenceFinder)
-
-/** The files from which the missing objects would have come. The file of a GitOps object may hold other GitOps objects too. */
-function sourcePathsOf({ application, files }: ApplicationVersion): readonly string[] {
-  const { path, deployedBy } = application
-  if (path === deployedBy?.place.file) return []
-  const references = application.type === 'kustomize' ? kustomizationsIn(files, path).flatMap(referencesIn(files)) : []
-  const present = references.filter(({ state }) => state === 'present').map((one) => one.path)
-  return application.type === 'manifests' && !deployedBy
-    ? missingObjectCausesOf(application).map(({ place }) => place.file)
-    : [path, ...present]
-}
-
-/** Many applications share a base or a chart. */
-const comparedPaths = memoizeWithDependency((_old: FileTree, _next: FileTree) => new Map<string, boolean>())
-
-function haveSameSourceFiles(before: ApplicationVersion, after: ApplicationVersion): boolean {
-  const known = comparedPaths(before.files, after.files)
-  const paths = [...sourcePathsOf(after), ...(after.application.chartValues?.files ?? [])]
-  return paths.every((path) => {
-    if (!known.has(path)) known.set(path, haveSameFiles(before.files, after.files, path))
-    return known.get(path)
-  })
 }
 
 /** A deferred source may fail when it is rendered, and would then depend on every file in its folders. */

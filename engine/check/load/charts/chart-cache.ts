@@ -13,7 +13,7 @@ import type { ChartSource } from '../../model/files/remote-source.ts'
 import { ask, type Query } from '../../queries/store.ts'
 import { fileText } from '../files/text.ts'
 import { dependencySources } from './chart-dependencies.ts'
-import { type ChartFiles, readArchive, readChart } from './chart-files.ts'
+import { type ChartFiles, readArchive, readChart, textsOf } from './chart-files.ts'
 
 /** An unfetched dependency. `source` says where it can be downloaded, if that is known. */
 export interface MissingDependency {
@@ -22,7 +22,6 @@ export interface MissingDependency {
 }
 
 export interface ParsedChart {
-  readonly texts: Readonly<Record<string, string>>
   readonly chart: Chart
   /**
    * The unfetched dependencies, by the `raw` files of their placeholders. Helm's steps copy a `Chart` but keep its `raw` object, so
@@ -58,9 +57,8 @@ function withPlaceholders(chart: Chart, unfetched: Map<Chart['raw'], MissingDepe
 }
 
 function parseChartFiles(files: ChartFiles): ParsedChart {
-  const texts = Object.fromEntries([...files].map(([name, { text }]) => [name, text]))
   const unfetched = new Map<Chart['raw'], MissingDependency>()
-  return { texts, chart: withPlaceholders(chartOf(texts), unfetched), unfetched }
+  return { chart: withPlaceholders(chartOf(textsOf(files)), unfetched), unfetched }
 }
 
 function readChartOrArchive(tree: FileTree, path: string): ChartFiles {

@@ -6,6 +6,7 @@ import { unpackChart } from '../../../helm/archive.ts'
 import { type Dependency, parseHelmignore } from '../../../helm/chart/chart.ts'
 import { BYTES_PER_CHART, BYTES_PER_ENTRY, CHART_BYTES } from '../../../helm/chart/limits.ts'
 import { type Budget, newBudget, spend } from '../../../std/budget.ts'
+import { memoize } from '../../../std/cache.ts'
 import { YAML_LIMIT } from '../../../std/yaml.ts'
 import type { ChartFile } from '../../model/applications/helm-release.ts'
 import { type FileTree, isFolder, sortedNames } from '../../model/files/file-tree.ts'
@@ -18,6 +19,11 @@ import { chartField, declaredDependencies, dependencySources } from './chart-dep
 
 /** By path within the chart. Dependencies are unpacked under `charts/`. */
 export type ChartFiles = ReadonlyMap<string, ChartFile>
+
+/** The text of each file by its path, as plain data. */
+export const textsOf: (files: ChartFiles) => Readonly<Record<string, string>> = memoize((files: ChartFiles) =>
+  Object.fromEntries([...files].map(([name, { text }]) => [name, text])),
+)
 
 const ARCHIVE = /^charts\/[^/]+\.tgz$/
 

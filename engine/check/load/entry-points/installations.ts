@@ -2,6 +2,9 @@
  * Renders an app-of-apps chart once for each environment that it has a values file for, and records the guesses in that. A file such as
  * `values-base.yaml` has two readings: values that are common to all environments, or those of an environment named `base`. The reading
  * under which less fails to build is used.
+ *
+ * Most wrong readings already fail in their outlines, for example because they enable an application that has no values file for the
+ * environment. So the outlines are compared first, and the charts that they defer are rendered only if that decides nothing.
  */
 
 import { evictableLazy, lazy } from '../../../std/cache.ts'
@@ -12,14 +15,16 @@ import { type Finding, placeText } from '../../model/findings/finding.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { startOf } from '../files/positions.ts'
 import type { RenderedApplication } from '../gitops/tool.ts'
-import { withoutOutlines } from '../outline/units.ts'
-import { chartInstallationsOf, commonValuesOf } from './app-of-apps.ts'
+import { withOnlyOutlines, withoutOutlines } from '../outline/units.ts'
+import { type ChartInstallation, chartInstallationsOf, commonValuesOf } from './app-of-apps.ts'
 import type { DiscoveredSource } from './declared.ts'
 import { type EntryPoint, renderEntryPoints, repositoryRoot } from './entry-points.ts'
 
 interface Installation {
   readonly environment: string
+  /** As the current load has them: in full, or with `--base` perhaps as outlines. */
   readonly entries: () => readonly EntryPoint[]
+  readonly outlinedEntries: () => readonly EntryPoint[]
 }
 
 interface Reading {
@@ -37,25 +42,43 @@ const applicationsOf = ({ rendered }: EntryPoint): readonly RenderedApplication[
 const errorsOf = (entry: EntryPoint): readonly Finding[] =>
   applicationsOf(entry).flatMap(({ findings }) => findings.filter(({ severity }) => severity === 'error'))
 
+interface Failures {
+  readonly places: number
+  readonly inWorstEnvironment: number
+}
+
 /** Errors are not summed over the environments, because a mistake in a common file must weigh the same in one of them as in all. */
-function failuresOf(reading: Reading): Record<'places' | 'inWorstEnvironment', number> {
-  const errors = entriesOf(reading).map(errorsOf)
+function failuresOf(entries: readonly EntryPoint[]): Failures {
+  const errors = entries.map(errorsOf)
   return {
     places: new Set(errors.flat().map(({ place }) => placeText(place))).size,
     inWorstEnvironment: Math.max(0, ...errors.map(({ length }) => length)),
   }
 }
 
-/** The first reading wins a tie. If it builds, the others are not rendered. */
-function bestOf(readings: readonly Reading[]): Reading {
-  return readings.reduce((best, reading) => {
-    const before = failuresOf(best)
-    if (before.places === 0) return best
-    const after = failuresOf(reading)
-    const difference = after.places - before.places || after.inWorstEnvironment - before.inWorstEnvironment
-    return difference < 0 ? reading : best
-  })
+const outlinesOf = ({ installations }: Reading): readonly EntryPoint[] =>
+  installations.flatMap(({ outlinedEntries }) => outlinedEntries())
+
+/** The reading under which less of `view` fails, or undefined for a tie. If nothing fails under the first, the second is not loaded. */
+function withFewerFailures(
+  first: Reading,
+  second: Reading,
+  view: (reading: Reading) => readonly EntryPoint[],
+): Reading | undefined {
+  const ofFirst = failuresOf(view(first))
+  if (ofFirst.places === 0) return undefined
+  const ofSecond = failuresOf(view(second))
+  const difference = ofSecond.places - ofFirst.places || ofSecond.inWorstEnvironment - ofFirst.inWorstEnvironment
+  if (difference === 0) return undefined
+  return difference < 0 ? second : first
 }
+
+/** The first reading wins a tie. */
+const bestOf = (readings: readonly Reading[]): Reading =>
+  readings.reduce(
+    (best, reading) =>
+      withFewerFailures(best, reading, outlinesOf) ?? withFewerFailures(best, reading, entriesOf) ?? best,
+  )
 
 /** What becomes of an application in another reading: it stays in its environment, moves to a new one, or its chart fails to render. */
 function counterparts(
@@ -91,26 +114,28 @@ function installationGuess({ path, file }: DiscoveredSource): Guess {
 
 /** One entry point for each environment. `charts` are all app-of-apps charts, and `plain` the other sources. */
 export function renderInstallations(
-  outer: DiscoveryContext,
+  context: DiscoveryContext,
   plain: readonly DiscoveredSource[],
   charts: readonly DiscoveredSource[],
   chart: DiscoveredSource,
 ): readonly EntryPoint[] {
-  const { common, uncertain } = commonValuesOf(outer, chart.path)
-  // An outline does not show under which reading less fails.
-  const context = uncertain.length > 0 ? withoutOutlines(outer) : outer
+  const { common, uncertain } = commonValuesOf(context, chart.path)
   const root = repositoryRoot(context.files, chart.path)
   const others = charts.filter((source) => source !== chart).flatMap(({ manifests }) => manifests)
+  const install = (
+    loading: DiscoveryContext,
+    { environment, gitOpsObject }: ChartInstallation,
+  ): readonly EntryPoint[] =>
+    renderEntryPoints(loading, plain, [{ ...chart, manifests: [gitOpsObject] }]).map((entry) => ({
+      ...entry,
+      environment,
+    }))
   const readingWith = (files: readonly string[], loading: DiscoveryContext, keep: typeof lazy): Reading => ({
     common: files,
-    installations: chartInstallationsOf(context, root, chart, others, files).map(({ environment, gitOpsObject }) => ({
-      environment,
-      entries: keep(() =>
-        renderEntryPoints(loading, plain, [{ ...chart, manifests: [gitOpsObject] }]).map((entry) => ({
-          ...entry,
-          environment,
-        })),
-      ),
+    installations: chartInstallationsOf(context, root, chart, others, files).map((installation) => ({
+      environment: installation.environment,
+      entries: keep(() => install(loading, installation)),
+      outlinedEntries: keep(() => install(withOnlyOutlines(loading), installation)),
     })),
   })
   // The same list, with `file` added or removed.

@@ -24,9 +24,11 @@ import { type FileTree, isFolder } from '../../model/files/file-tree.ts'
 import { join } from '../../model/files/paths.ts'
 import { isRemotePath } from '../../model/files/remote-source.ts'
 import type { ChartInput } from '../../model/objects/secrets.ts'
-import { cachedChart, type ParsedChart } from '../charts/chart-cache.ts'
+import { cachedChart, type ParsedChart, type ReadChart } from '../charts/chart-cache.ts'
+import { textsOf } from '../charts/chart-files.ts'
 import { newRenderState } from '../charts/helm-environment.ts'
 import { type ChartOrigin, helmErrorFinding } from '../charts/helm-findings.ts'
+import { filesOfRelease } from '../charts/other-values-files.ts'
 import { parseHelmError } from '../charts/parse-helm-error.ts'
 import { locateValues } from '../charts/value-positions.ts'
 import { startOf } from '../files/positions.ts'
@@ -111,10 +113,11 @@ function renderVariation(
 function renderFirst(
   files: FileTree,
   source: ChartOrigin,
-  parsed: ParsedChart,
+  read: ReadChart,
   values: ValueMap,
   release: Release,
 ): Omit<LoadedChart, 'fileCount'> {
+  const parsed = read.parsed()
   const { chart } = parsed
   const rendering = newRenderState(FIRST_REVISION)
   const first = renderWithDependencies(files, source, parsed, values, release, rendering)
@@ -154,7 +157,7 @@ function renderFirst(
     output: rendering.output,
     ownVersions: ownVersionsOf(chart, isOwn),
     definitions: rendering.definitions,
-    inputs: [parsed.texts, values],
+    inputs: [textsOf(filesOfRelease(read, values)), values],
     observed: rendering.observed,
     first,
     render: (revision) => renderWith({ source, values, apiVersions: [], rendering: newRenderState(revision) }),
@@ -242,7 +245,7 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
       locatedValues: evictableLazy(() => locateValues([...own, ...layers], mergeMaps(defaults, values), isRead)),
     }
     input = { chart, values }
-    const rendered = renderFirst(files, source, read.parsed(), values, release)
+    const rendered = renderFirst(files, source, read, values, release)
     if (files.skipsValueChecks) return rendered
     const flags: UserValuesLayer = {
       values: mergedValues(files, [], release.set),

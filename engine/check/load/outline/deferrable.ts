@@ -14,6 +14,8 @@ import { type FileTree, isFile } from '../../model/files/file-tree.ts'
 import type { DeferredSource } from '../../model/files/outline.ts'
 import { join } from '../../model/files/paths.ts'
 import type { ReadChart } from '../charts/chart-cache.ts'
+import type { ChartFiles } from '../charts/chart-files.ts'
+import { filesOfRelease } from '../charts/other-values-files.ts'
 import { type KustomizationReference, mayHaveUnlistedReferences } from '../files/kustomize-references.ts'
 import { KUSTOMIZATION_FILES } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'
@@ -60,8 +62,8 @@ export function deferredKustomization(
   return mayPassValues(keysIn(texts)) ? undefined : { texts, inputs }
 }
 
-/** The part of a deferred chart that is the same for all of its releases. Undefined if its files may affect Flux or Argo CD. */
-const deferredChartFiles = memoize(({ files }: ReadChart): DeferredSource | undefined => {
+/** The part of a deferred chart that its releases share. Undefined if the files may affect Flux or Argo CD. */
+const deferredChartFiles = memoize((files: ChartFiles): DeferredSource | undefined => {
   const texts = [...files].filter(([name]) => !name.endsWith('.md')).map(([, { text }]) => text)
   return texts.some(mayAffectGitOps) ? undefined : { texts, inputs: [...files] }
 })
@@ -87,7 +89,7 @@ export function deferredChart(
   release: Release,
   render: DeferredRender,
 ): DeferredSource | undefined {
-  const ofFiles = deferredChartFiles(read)
+  const ofFiles = deferredChartFiles(filesOfRelease(read, values))
   const valuesText = searchableTextOf(values)
   if (!ofFiles || mustBeRendered(valuesText)) return undefined
   if (mayPassValues(keysOfChart(ofFiles), keysIn([valuesText]))) return undefined

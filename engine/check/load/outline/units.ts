@@ -9,6 +9,11 @@ export const withoutOutlines = (context: DiscoveryContext): DiscoveryContext => 
   options: { ...context.options, outlining: undefined },
 })
 
+export const withOnlyOutlines = (context: DiscoveryContext): DiscoveryContext => ({
+  ...context,
+  options: { ...context.options, outlining: { renderedUnits: new Set() } },
+})
+
 export interface UnitKey {
   /** The same in both revisions. */
   readonly unit: string
