@@ -1,9 +1,9 @@
 /**
  * The files of the result cache. Each entry is one file, which is replaced atomically. Its name and its encryption key are both derived
  * from the entry's key, so only someone who has the input can read it, and a damaged file fails to decrypt.
- * No entry holds a rendered object or a known secret. The paths, URLs and names that were looked up are stored, so nothing is kept if a
- * URL may hold a credential, or if one of the others holds a value that a report would mask. The names of existing files and folders,
- * and short words such as `config`, do not count as secret.
+ * No entry holds a known secret, and only those of the index of applications hold rendered objects. The paths, URLs and names that were
+ * looked up are stored, so nothing is kept if a URL may hold a credential, or if one of the others holds a value that a report would mask.
+ * The names of existing files and folders, and short words such as `config`, do not count as secret.
  * The cache is disposable: no failure of the file system is an error.
  */
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto'

@@ -55,6 +55,7 @@ import {
   valuesSearchOptionsOf,
 } from './options.ts'
 import { assumptionError, checkApplications } from './plain-check/applications.ts'
+import { storePending } from './queries/recording.ts'
 import { type AcceptInput, acceptFindings } from './report/accept/accept.ts'
 import { loadBaseline } from './report/accept/baseline.ts'
 import { withGraphs } from './report/graph/graph.ts'
@@ -393,6 +394,7 @@ function loadAndCheck(files: FileTree, options: RunOptions): Report {
   const baseline = options.baseline === undefined ? undefined : loadBaseline(files, options.baseline)
   const input = withImageFacts(loadInput(files, options), options.imageFacts)
   const { revision, secrets } = input
+  storePending(files.queries?.recording, secrets)
   const forDump = options.base ? options : withVersionOfDump(options, versionOfDumpedInput(revision))
   if (forDump !== options) return loadAndCheck(files, withClusterFlags(forDump))
 

@@ -9,7 +9,7 @@ import { withKubernetesVersion } from '../../engine/check/deploy/versions/with-t
 import { OUTLINE_THRESHOLD } from '../../engine/check/load/discovery/scan.ts'
 import { DEFAULT_CONFIG } from '../../engine/check/model/applications/config.ts'
 import { memoryFiles } from '../../engine/check/model/files/file-tree.ts'
-import type { ResultCache } from '../../engine/check/model/files/query-store.ts'
+import type { QueryStore, ResultCache } from '../../engine/check/model/files/query-store.ts'
 import { startRecording } from '../../engine/check/queries/recording.ts'
 import { newQueryStore } from '../../engine/check/queries/store.ts'
 import { reportJson } from '../../engine/check/report/results/json.ts'
@@ -41,7 +41,7 @@ function repositoryIn(folder: string, files: Files) {
 }
 
 /** An application that is not rendered adds nothing to what is accepted or skipped, and is listed even if it would be empty. */
-function comparable(
+export function comparable(
   { accepted, skipped, notRendered, counts, coverage, environments, applications, ...rest },
   emptyPaths,
 ) {
@@ -55,6 +55,13 @@ function comparable(
   }
 }
 
+function optionsOfChange(before: Files, after: Files, flags: readonly string[], queries?: QueryStore) {
+  const files = { ...memoryFiles({ ...repositoryIn('old', before), ...repositoryIn('new', after) }, '/work'), queries }
+  // Without the slash, git would be asked whether `old` is a ref.
+  const args = parseFlags(command, ['new', '--base=old/', '--json', ...flags])
+  return optionsOf(args, { files, findConfig: () => after['kubefold.yaml'] && 'new/kubefold.yaml' })
+}
+
 /** Checks `after` against `before` as the command does. It returns the JSON, and the queries that were computed. */
 export async function checkWithCache(before: Files, after: Files, cache?: ResultCache, ...flags: string[]) {
   const computed: string[] = []
@@ -62,13 +69,19 @@ export async function checkWithCache(before: Files, after: Files, cache?: Result
     loadsRepeatedly: true,
     onCompute: (name, subject) => computed.push(`${name} ${subject}`),
   })
-  const files = { ...memoryFiles({ ...repositoryIn('old', before), ...repositoryIn('new', after) }, '/work'), queries }
-  // Without the slash, git would be asked whether `old` is a ref.
-  const args = parseFlags(command, ['new', '--base=old/', '--json', ...flags])
-  const opened = await optionsOf(args, { files, findConfig: () => after['kubefold.yaml'] && 'new/kubefold.yaml' })
+  const opened = await optionsOfChange(before, after, flags, queries)
   const options = { ...opened, ...(cache && startRecording(opened, cache)) }
   const report = asLargeRepository(() => checkSources(options.files, options))
   return { json: reportJson(report, 0), computed }
+}
+
+/** The JSON of a check that loads everything, and reuses nothing. */
+export async function referenceReport(before: Files, after: Files, ...flags: string[]) {
+  const options = await optionsOfChange(before, after, flags)
+  return reportJson(
+    withoutOptimizations(() => checkSources(options.files, options)),
+    0,
+  )
 }
 
 export function expectSameWithOutlines(before: Files, after: Files, options = {}) {

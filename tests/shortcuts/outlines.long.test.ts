@@ -393,7 +393,7 @@ test('random changes give the same report with and without outlines', {
 }, () => {
   let hasOutlined = false
   const property = fc.property(histories, ({ layout, initial, steps }) => {
-    const withEdit = (files, edit) => ({ ...files, ...editedFiles(layout, edit, files[edit[0]]) })
+    const withEdit = (files, edit) => ({ ...files, ...editedFiles(LAYOUTS[layout], edit, files[edit[0]]) })
     const edited = (files, edits) => edits.reduce(withEdit, files)
     const valid = Object.fromEntries(Object.entries(LAYOUTS[layout]).map(([path, [text]]) => [path, text]))
     // Nothing is outlined if the Config differs.

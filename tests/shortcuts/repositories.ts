@@ -6,7 +6,7 @@ export const SEED = Number(process.env.SHORTCUTS_SEED ?? 1)
 
 /** `undefined` stands for an absent file. */
 type Versions = readonly (string | undefined)[]
-type Part = Readonly<Record<string, Versions>>
+export type Part = Readonly<Record<string, Versions>>
 
 const workload = (
   name: string,
@@ -218,11 +218,11 @@ export type Edit = readonly [path: string, action: number | 'delete' | 'rename' 
 
 /** The files that an edit writes or removes. `text` is what its file holds now. */
 export function editedFiles(
-  layout: Layout,
+  part: Part,
   [path, action]: Edit,
   text: string | undefined,
 ): Record<string, string | undefined> {
-  const versions = LAYOUTS[layout][path]!
+  const versions = part[path]!
   if (typeof action === 'number') return { [path]: versions[action % versions.length] }
   if (action === 'comment') return { [path]: text && `# A comment.\n${text}` }
   if (action === 'truncate') return { [path]: text?.slice(0, text.length / 2) }
@@ -241,15 +241,22 @@ export interface History {
   readonly commits: boolean
 }
 
+const versionNumbers = fc.integer({ min: 1, max: 3 })
+
+export const editsOf = (part: Part): fc.Arbitrary<Edit> =>
+  fc.tuple(
+    fc.constantFrom(...Object.keys(part)),
+    fc.oneof(versionNumbers, fc.constantFrom(0, 'delete', 'rename', 'comment', 'truncate')),
+  )
+
 function historyOf(layout: Layout): fc.Arbitrary<History> {
   const path = fc.constantFrom(...Object.keys(LAYOUTS[layout]))
-  const version = fc.integer({ min: 1, max: 3 })
-  const edit = fc.tuple(path, fc.oneof(version, fc.constantFrom(0, 'delete', 'rename', 'comment', 'truncate')))
+  const edit = editsOf(LAYOUTS[layout])
   const depth = fc.constantFrom(['--static'], ['--static', '--lint=all', '--strict'], [])
   return fc.record({
     layout: fc.constant(layout),
     flags: fc.tuple(depth, fc.subarray(['--base=HEAD'])).map((lists) => lists.flat()),
-    initial: fc.array(fc.tuple(path, version), { maxLength: 5 }),
+    initial: fc.array(fc.tuple(path, versionNumbers), { maxLength: 5 }),
     steps: fc.array(fc.array(edit, { minLength: 1, maxLength: 2 }), { minLength: 2, maxLength: 4 }),
     commits: fc.boolean(),
   })

@@ -38,7 +38,7 @@ function write(file: string, text: string | undefined): void {
 function applyEdit(root: string, { layout }: History, edit: Edit): void {
   const file = join(root, edit[0])
   const current = existsSync(file) ? readFileSync(file, 'utf8') : undefined
-  for (const [path, text] of Object.entries(editedFiles(layout, edit, current))) write(join(root, path), text)
+  for (const [path, text] of Object.entries(editedFiles(LAYOUTS[layout], edit, current))) write(join(root, path), text)
 }
 
 const git = (cwd: string, ...args: string[]) =>

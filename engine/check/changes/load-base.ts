@@ -28,6 +28,7 @@ import { withQueryStore } from '../queries/store.ts'
 import { affectedPairs, type RevisionWithOptions } from './changed-applications.ts'
 import { reachedUnits } from './reach/reached-units.ts'
 import { withExistingPrerequisites } from './select/existing-prerequisites.ts'
+import type { ApplicationPair } from './select/pairs.ts'
 
 export interface Revisions {
   readonly before: Revision
@@ -119,29 +120,42 @@ function adaptedToBase(revision: Revision, before: Revision): LoadedChange {
 type ChangeLoader = (outlining?: Outlining) => LoadedChange
 
 /** Each load may show that further units are needed. After this many, rendering all of them is cheaper than going on. */
-const MAX_OUTLINED_LOADS = 4
+const MAX_PARTIAL_LOADS = 6
 
 const hasOutlines = ({ applications, sources }: Revision): boolean =>
   sources.discoveredOutlines.length > 0 || applications.some(({ outline }) => outline)
 
+const hasIndexed = ({ applications }: Revision): boolean => applications.some(({ indexed }) => indexed)
+
+/** An affected application is simulated, which needs more than the index has. */
+const indexedUnitsOf = (affected: readonly ApplicationPair[]): readonly string[] =>
+  affected.flatMap(({ before, after }) => [before, after]).flatMap((application) => application?.indexed?.unit ?? [])
+
 /**
- * Renders only the units that the change reaches.
+ * Loads from the change outwards. The first load outlines every unit. The next renders the units that the change reaches, and takes
+ * their unchanged applications from the index. If one of those depends on the change, a further load renders it too.
  *
- * In a small repository, all of them are rendered anyway (see `isWorthOutlining`). The report counts the applications
- * that were not rendered, and does not list their old findings. The result cache does not change what is rendered or
- * reported.
+ * In a small repository, everything is rendered anyway (see `isWorthOutlining`). The report counts the applications of the units that
+ * stay outlines, and does not list their old findings.
  */
 function loadReached(load: ChangeLoader, { applicationOptionsOf }: BaseOptions): LoadedChange {
   const withOptions = (one: Revision): RevisionWithOptions => ({ ...one, options: applicationOptionsOf(one) })
   const renderedUnits = new Set<string>()
-  for (let count = 0; count < MAX_OUTLINED_LOADS; count++) {
-    const loaded = load({ renderedUnits })
+  let defersSources = true
+  for (let count = 0; count < MAX_PARTIAL_LOADS; count++) {
+    const loaded = load({ defersSources, renderedUnits })
     const { before, after } = loaded
-    if (!hasOutlines(before) && !hasOutlines(after)) return loaded
-    const reached = reachedUnits(before, after, affectedPairs(withOptions(before), withOptions(after)))
-    if (reached === 'all') break
-    if (reached.length === 0) return loaded
-    for (const unit of reached) renderedUnits.add(unit)
+    const isOutlined = hasOutlines(before) || hasOutlines(after)
+    if (!isOutlined && !hasIndexed(before) && !hasIndexed(after)) return loaded
+    const affected = affectedPairs(withOptions(before), withOptions(after))
+    const reached = isOutlined ? reachedUnits(before, after, affected) : []
+    if (reached === 'all') {
+      defersSources = false
+      continue
+    }
+    const needed = [...reached, ...indexedUnitsOf(affected)]
+    if (needed.length === 0) return loaded
+    for (const unit of needed) renderedUnits.add(unit)
   }
   return load()
 }

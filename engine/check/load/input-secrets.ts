@@ -2,7 +2,7 @@
  * Collects everything in the input of `kubefold check` that may hold the value of a Secret, so that reports can mask those values.
  *
  * With `--base`, a chart that the change does not affect is deferred: an outline takes its place, and it is not rendered. Its secrets
- * must be masked too, so its Secrets are rendered on demand.
+ * must be masked too, so its Secrets are rendered on demand. An application that comes from the index has no secrets.
  */
 
 import { lazy } from '../../std/cache.ts'
@@ -32,7 +32,7 @@ export function releasesOf({ release, manifests, findings }: Application): reado
   return failed.length === 0 && release ? [{ chart: release.chart, values: release.values, manifests }] : failed
 }
 
-/** The Helm releases of all applications, and the `helmCharts` of the kustomizations that have a Secret. */
+/** The Helm releases of the rendered applications, and the `helmCharts` of the kustomizations that have a Secret. */
 function releasesOfRevision({ files, applications }: Revision): readonly ReleaseOrigin[] {
   const referencesOf = referenceFinder(files)
   const inKustomizations = applications
@@ -40,7 +40,7 @@ function releasesOfRevision({ files, applications }: Revision): readonly Release
     .flatMap(({ path, manifests }) =>
       chartsOfKustomization(files, referencesOf(path)).map((input) => ({ ...input, manifests })),
     )
-  return [...applications.flatMap(releasesOf), ...inKustomizations]
+  return [...applications.filter(({ indexed }) => !indexed).flatMap(releasesOf), ...inKustomizations]
 }
 
 /** The deferred charts that may write Secrets. */
@@ -67,12 +67,14 @@ function brokenSecretsOf({ files, applications, findings }: Revision): readonly 
 export function secretsOfInput(revisions: readonly Revision[], base: Base | undefined): Secrets {
   const outlines = outlinesOf(revisions.flatMap(({ applications }) => applications))
   const manifests = revisions.flatMap(({ applications }) => applications.flatMap((one) => one.manifests))
+  const indexed = revisions.flatMap(({ applications }) => applications.flatMap((one) => one.indexed ?? []))
   const existing = revisions.flatMap(({ environment }) => environment.existing)
   const checkFiles = revisions.flatMap(({ sources }) => sources.checkFiles)
   const deferredReleases = lazy(() => deferredReleasesOf(outlines))
   return secretsOf({
     manifests: [...manifests, ...existing, ...(base && 'dump' in base ? base.dump : [])],
     releases: lazy(() => [...revisions.flatMap(releasesOfRevision), ...deferredReleases()]),
+    publicWords: unique(indexed.flatMap(({ publicWords }) => publicWords ?? [])),
     publicHosts: (isWanted) =>
       revisions.flatMap(({ files, applications }) =>
         applications.flatMap((one) => publicHostsOf(files, one, isWanted)),

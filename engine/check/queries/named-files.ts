@@ -1,6 +1,6 @@
 /** A key has the objects of manifests, but not their places. A stored result therefore depends on the files that it names. */
 import { distinctBy } from '../../std/lists.ts'
-import { type FileTree, isFile } from '../model/files/file-tree.ts'
+import { type FileTree, isFile, type ReadPurpose } from '../model/files/file-tree.ts'
 import type { QueryInputs } from '../model/files/query-store.ts'
 import type { SourceBase } from '../model/results/base.ts'
 
@@ -28,16 +28,16 @@ function namedFilesOf(value: unknown): readonly (readonly string[])[] {
   return [...own, ...Object.values(value).flatMap(namedFilesOf)]
 }
 
-function readIfFile(inputs: QueryInputs, name: string): boolean {
+function readIfFile(inputs: QueryInputs, name: string, purpose: ReadPurpose | undefined): boolean {
   const inBase = (inputs.base as SourceBase | undefined)?.pathOf(name)
   const files = (inBase === undefined ? inputs.files : inputs.baseFiles) as FileTree
   const exists = isFile(files, inBase ?? name)
-  if (exists) files.read(inBase ?? name)
+  if (exists) files.read(inBase ?? name, purpose)
   return exists
 }
 
 /** A word that is no file only costs a question. */
-export function readNamedFiles(inputs: QueryInputs, result: unknown): void {
+export function readNamedFiles(inputs: QueryInputs, result: unknown, purpose?: ReadPurpose): void {
   for (const paths of distinctBy(namedFilesOf(result), (paths) => paths.join('\0')))
-    paths.some((path) => readIfFile(inputs, path))
+    paths.some((path) => readIfFile(inputs, path, purpose))
 }

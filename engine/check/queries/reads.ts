@@ -87,10 +87,12 @@ const tableAt = <Value>(tables: Map<string, Map<string, Value>>, name: string): 
 /** Returns the first read that had this question. */
 export function addRead({ list, index }: Reads, read: Read): Read {
   const { input, method, parameters } = read
-  const [first] = parameters
-  // Most questions have one path. No path starts with a null character.
-  const key = parameters.length === 1 && typeof first === 'string' ? first : `\0${JSON.stringify(parameters)}`
-  const table = tableAt(tableAt(index, input), method)
+  const [first, second] = parameters
+  // Most questions have one path, and perhaps a purpose. No path starts with a null character.
+  const isSimple =
+    typeof first === 'string' && (parameters.length === 1 || (parameters.length === 2 && second === 'scan'))
+  const key = isSimple ? first : `\0${JSON.stringify(parameters)}`
+  const table = tableAt(tableAt(index, input), isSimple && second === 'scan' ? `scan ${method}` : method)
   const earlier = table.get(key)
   if (earlier) return earlier
   table.set(key, read)
@@ -104,6 +106,20 @@ export function askAgain(inputs: QueryInputs, { input, method, parameters }: Que
   } catch (error) {
     return failureOf(error)
   }
+}
+
+/** An input that repeats the answers which it gave in `reads`, although it may have changed since. It passes other questions on. */
+export function withEarlierAnswers<Input extends object>(name: string, input: Input, reads: readonly Read[]): Input {
+  const earlier = reads.filter((read) => read.input === name)
+  const methods = Object.entries(input).map(([method, call]: [string, Method]) => {
+    const repeat: Method = (...given) => {
+      const parameters = withoutExtraParameters(given)
+      const read = earlier.find((one) => one.method === method && isSameData(one.parameters, parameters))
+      return read ? read.answer : call(...parameters)
+    }
+    return [method, repeat]
+  })
+  return Object.fromEntries(methods)
 }
 
 /** The order of a listing and the size of a folder differ between checkouts, and no result depends on them. */

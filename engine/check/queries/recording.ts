@@ -1,7 +1,9 @@
 /** Records all that a run reads from its two revisions, so that its output and the results of its applications can be stored. */
 
+import { unlessFailing } from '../../std/unless-failing.ts'
 import type { FileTree } from '../model/files/file-tree.ts'
 import type { QueryInputs, Read, Recording, ResultCache } from '../model/files/query-store.ts'
+import type { Secrets } from '../model/objects/secrets.ts'
 import type { Base } from '../model/results/base.ts'
 import { addRead, isSameAnswer, newReads, observedInputs } from './reads.ts'
 import { withQueryStore } from './store.ts'
@@ -36,8 +38,22 @@ export function startRecording(trees: RevisionTrees, cache: ResultCache): Revisi
     () => given,
     (read) => addToRecording(recording, read),
   )
-  const recording: Recording = { cache, inputs, reads: newReads(), collectors: new Set(), isConsistent: true }
+  const recording: Recording = {
+    cache,
+    inputs,
+    reads: newReads(),
+    collectors: new Set(),
+    firstLookups: new Map(),
+    pendingStores: [],
+    isConsistent: true,
+  }
   const files = inputs.files as FileTree
   files.queries!.recording = recording
   return { files, base: inputs.baseFiles ? ({ ...inputs.base, files: inputs.baseFiles } as Base) : trees.base }
+}
+
+/** Stores what had to wait until the secrets of the whole input were known. A failure to store something is no error. */
+export function storePending(recording: Recording | undefined, secrets: Secrets): void {
+  if (!recording?.isConsistent) return
+  for (const store of recording.pendingStores.splice(0)) unlessFailing(() => store(secrets))
 }

@@ -1,6 +1,6 @@
 /** An equality that never overlooks a difference: plain data, maps and bytes are compared by content, and everything else by identity. */
 
-const isPlainObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+export const isPlainObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype
 
 export function haveSameBytes(one: Uint8Array, other: Uint8Array): boolean {

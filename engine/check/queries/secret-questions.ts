@@ -26,7 +26,7 @@ function computedAddresses(reads: readonly Read[], existing: ReadonlySet<string>
   })
 }
 
-const FILE_INPUTS = ['files', 'base', 'baseFiles']
+const FILE_INPUTS = ['files', 'base', 'baseFiles', 'unrecorded']
 
 /** The host in the URL of a Secret is looked up as a Service. */
 const namesOfObjects = (reads: readonly Read[]): readonly string[] =>

@@ -10,8 +10,8 @@
  * The reads of a query include those of the queries that it asks, because these are repeated through its own inputs. Where one query is
  * given the result of another, as a key or an answer, an equal result stops the change from spreading.
  *
- * The design is that of Salsa and rust-analyzer. Results with manifests stay in memory. The cache on the disk (`cli/cache/`) gets only
- * masked results and the output of a whole run. It never decides what is rendered.
+ * The design is that of Salsa and rust-analyzer. Results with manifests stay in memory. The cache on the disk (`cli/cache/`) gets
+ * masked results, the output of a whole run, and the index of applications (`load/application-index/`).
  */
 import { optimizationsEnabled } from '../../std/cache.ts'
 import type { FileTree } from '../model/files/file-tree.ts'

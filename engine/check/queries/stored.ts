@@ -28,8 +28,8 @@ function currentAnswer(inputs: QueryInputs, question: Question): unknown {
   return askAgain(inputs, { ...question, parameters: [path, 'scan'] })
 }
 
-function answerText(cache: ResultCache, question: Question, answer: unknown): string {
-  const comparable = comparableAnswer(question, withoutContents(cache, answer))
+function answerText(cache: ResultCache, read: Read): string {
+  const comparable = comparableAnswer(read, withoutContents(cache, read.answer))
   if (comparable === undefined) return '-'
   return typeof comparable === 'string' ? JSON.stringify(comparable) : cache.digestOf(comparable)
 }
@@ -47,17 +47,36 @@ const unpack = (packed: string): readonly Question[] =>
     parameters: one.slice(2),
   }))
 
-const keyOfValue = (cache: ResultCache, key: string, packed: string, answers: readonly string[]): string =>
-  cache.digestOf([key, packed, ...answers].join('\n'))
+const keyOfValue = (cache: ResultCache, key: string, packed: string, reads: readonly Read[]): string =>
+  cache.digestOf([key, packed, ...reads.map((read) => answerText(cache, read))].join('\n'))
+
+export interface StoredValue<Value> {
+  readonly value: Value
+  /** The same wherever the key and all answers are. */
+  readonly id: string
+  /** What the value depends on, with today's answers. */
+  readonly reads: readonly Read[]
+}
 
 /** Undefined unless every question has the answer with which the value was stored. */
-export function loadStored<Value>(cache: ResultCache, key: string, inputs: QueryInputs): Value | undefined {
+export function findStored<Value>(
+  cache: ResultCache,
+  key: string,
+  inputs: QueryInputs,
+): StoredValue<Value> | undefined {
   const packed = cache.get(key) as string | undefined
   if (packed === undefined) return undefined
-  const questions = unpack(packed)
-  const answers = questions.map((question) => answerText(cache, question, currentAnswer(inputs, question)))
-  return cache.get(keyOfValue(cache, key, packed, answers)) as Value | undefined
+  const reads = unpack(packed).map((question): Read => {
+    // The digest of a file takes its place, because the files of a whole run need not fit in memory.
+    return { ...question, answer: withoutContents(cache, currentAnswer(inputs, question)) }
+  })
+  const id = keyOfValue(cache, key, packed, reads)
+  const value = cache.get(id) as Value | undefined
+  return value === undefined ? undefined : { value, id, reads }
 }
+
+export const loadStored = <Value>(cache: ResultCache, key: string, inputs: QueryInputs): Value | undefined =>
+  findStored<Value>(cache, key, inputs)?.value
 
 /** Nothing is stored if one of the questions may hold a secret. */
 export function saveStored(
@@ -69,7 +88,6 @@ export function saveStored(
 ): void {
   if (mayRevealSecret(reads, secrets)) return
   const packed = pack(reads)
-  const answers = reads.map((read) => answerText(cache, read, read.answer))
-  cache.set(keyOfValue(cache, key, packed, answers), value)
+  cache.set(keyOfValue(cache, key, packed, reads), value)
   cache.set(key, packed)
 }

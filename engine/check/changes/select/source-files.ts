@@ -3,7 +3,7 @@
 import { catchTemplateOrLimitError } from '../../../lang/go-template/errors.ts'
 import { getOrCompute, memoize, memoizeWithDependency } from '../../../std/cache.ts'
 import { cachedChart } from '../../load/charts/chart-cache.ts'
-import { isOtherValuesFile, mayReadOtherValuesFiles } from '../../load/charts/other-values-files.ts'
+import { isOtherValuesFile, mayReadOtherValuesFiles } from '../../load/charts/release-inputs.ts'
 import { referenceFinder } from '../../load/files/kustomize-references.ts'
 import { isChart, kustomizationFile } from '../../load/files/source-folders.ts'
 import type { Application } from '../../model/applications/application.ts'

@@ -54,6 +54,7 @@ const emptyCluster = lazy(() => startCluster(NO_NODES, SEED).world)
 
 /** An upgrade has hooks and branches that an installation lacks. What a branch behind `lookup` renders is not known without a cluster. */
 function haveSameUpgrade({ delivery: old }: Application, { delivery: next }: Application): boolean {
+  if (old === next) return true
   if (!old?.render || !next?.render) return !old?.render && !next?.render
   // `renderInputs.values` holds the files of the chart as well as its values. `readsCluster` means that a template calls `lookup`.
   const oldInputs = old.renderInputs
@@ -127,6 +128,15 @@ const haveSameInputs = memoizeWithDependency((old: Outline, next: Outline) => is
 const haveSameOutline = ({ outline: old }: Application, { outline: next }: Application): boolean =>
   old === next || (old !== undefined && next !== undefined && haveSameInputs(old, next))
 
+/** Both revisions share one render, or one entry of the index. */
+const isSameRender = (old: Application, next: Application): boolean =>
+  old.manifests === next.manifests &&
+  old.delivery === next.delivery &&
+  jsonEquals(old.deployedBy?.object, next.deployedBy?.object)
+
+const haveSameRenders = (old: Application, next: Application): boolean =>
+  isSameRender(old, next) || (haveSameObjects(old, next) && jsonEquals(deliveryOptionsOf(old), deliveryOptionsOf(next)))
+
 /**
  * A dump does not show all that was deployed, so it cannot prove that nothing changes. Only a base from a dump has
  * `copiedFromNewRevision`.
@@ -134,8 +144,7 @@ const haveSameOutline = ({ outline: old }: Application, { outline: next }: Appli
 export const isUnaffected = (before: ApplicationVersion, after: ApplicationVersion): boolean =>
   before.application.copiedFromNewRevision === undefined &&
   haveSameOutline(before.application, after.application) &&
-  haveSameObjects(before.application, after.application) &&
-  jsonEquals(deliveryOptionsOf(before.application), deliveryOptionsOf(after.application)) &&
+  haveSameRenders(before.application, after.application) &&
   haveSameOmissions(before, after) &&
   haveSameDependencies(before, after) &&
   haveSameUpgrade(before.application, after.application)

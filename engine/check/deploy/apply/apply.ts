@@ -24,6 +24,7 @@ import { type Millis, seconds } from '../../../std/time.ts'
 import { duplicateObjectRule } from '../../findings/manifests/duplicate-object.ts'
 import { unknownFieldRule } from '../../findings/manifests/unknown-field.ts'
 import { createFinding } from '../../findings/rule.ts'
+import { withProperties } from '../../load/files/positions.ts'
 import { ADMINISTRATOR, collectionPath } from '../../model/applications/api-access.ts'
 import type { Finding } from '../../model/findings/finding.ts'
 import type { AppliedManifest, Substitute } from '../../model/objects/applied-manifest.ts'
@@ -211,10 +212,10 @@ export function applyOne(
 ): void {
   if (!served) return
   const substitute = session.substitutes?.get(original)
-  const manifest = substitute ? { ...original, object: substitute.object } : original
+  const manifest = substitute ? withProperties(original, { object: substitute.object }) : original
   // A substitute has `validated` if the original has fields of another Kubernetes version. It `skipsValidation` if the answer to the
   // original would depend on how the real cluster is set up.
-  const toValidate = substitute?.validated ? { ...original, object: substitute.validated } : original
+  const toValidate = substitute?.validated ? withProperties(original, { object: substitute.validated }) : original
   const needsDryRun = substitute && !substitute.skipsValidation
   const dryRun = needsDryRun ? createOrApply(session, toValidate, served, { isDryRun: true }) : undefined
   const response = dryRun && isRejection(dryRun) ? dryRun : createOrApply(session, manifest, served)

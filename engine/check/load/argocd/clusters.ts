@@ -1,5 +1,6 @@
 /** The clusters that Argo CD knows: its own, and those of the cluster Secrets in the input. */
 import { textOfBase64 } from '../../../std/base64.ts'
+import type { Manifest } from '../../model/objects/manifest.ts'
 import { writtenLabel } from '../../model/objects/metadata.ts'
 import { incrementalFilter } from '../gitops/incremental-scan.ts'
 import { IN_CLUSTER, type RenderScope } from '../gitops/tool.ts'
@@ -19,12 +20,13 @@ export const argoSecretValue = (secret: LocatedField, key: string): string =>
 
 const SECRET_TYPE = 'argocd.argoproj.io/secret-type'
 
-const withSecretType = incrementalFilter(({ object }) => writtenLabel(object, SECRET_TYPE) !== undefined)
+export const argoSecretsAmong: (secrets: readonly Manifest[]) => readonly Manifest[] = incrementalFilter(
+  ({ object }) => writtenLabel(object, SECRET_TYPE) !== undefined,
+)
 
 /** The declared Secrets, followed by the deployed ones. */
 export const argoSecrets = (scope: RenderScope, type: 'cluster' | 'repository'): readonly LocatedField[] =>
-  [scope.declared.ofKind('Secret'), scope.deployedOfKind('Secret')]
-    .flatMap(withSecretType)
+  [...scope.declared.argoSecrets(), ...scope.deployed.argoSecrets()]
     .filter(({ object }) => writtenLabel(object, SECRET_TYPE) === type)
     .map(locatedManifest)
 

@@ -3,7 +3,7 @@ import { CLUSTER_SCOPED_KINDS } from '../../knowledge/cluster-scoped-kinds.ts'
 import { crdSpecOf } from '../../model/objects/as-written.ts'
 import { builtInKindOf, groupOf, kindOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
-import { incrementalFilter } from '../gitops/incremental-scan.ts'
+import { incrementalScan } from '../gitops/incremental-scan.ts'
 import { IN_CLUSTER, type RenderScope } from '../gitops/tool.ts'
 import { crdDefinesKindOf } from '../steps/helm-new-kinds.ts'
 import { LOCAL_SERVER, registeredClusters } from './clusters.ts'
@@ -37,14 +37,19 @@ export const deploysToOwnNamespace = (application: LocatedField): boolean =>
 const createsNamespace = (application: LocatedField): boolean =>
   textItemsAt(application, 'spec', 'syncPolicy', 'syncOptions').includes('CreateNamespace=true')
 
-const namespaceCreators = incrementalFilter((application) => createsNamespace(locatedManifest(application)))
+/** The namespaces for which one of the Applications has `CreateNamespace=true`. */
+export const namespacesCreatedBy: (applications: readonly Manifest[]) => readonly string[] = incrementalScan(
+  (manifest) => {
+    const application = locatedManifest(manifest)
+    return createsNamespace(application) ? destinationNamespace(application) : undefined
+  },
+)
 
 /** The namespace of the destination, unless it must exist already or some Application has `CreateNamespace=true` for it. */
 export function uncreatedNamespaceOf(scope: RenderScope, application: LocatedField): string | undefined {
   const namespace = destinationNamespace(application)
   if (deploysToOwnNamespace(application) || createsNamespace(application)) return undefined
-  const creators = namespaceCreators(scope.deployedOfKind('Application'))
-  return creators.some((other) => destinationNamespace(locatedManifest(other)) === namespace) ? undefined : namespace
+  return scope.deployed.argoCreatesNamespace(namespace) ? undefined : namespace
 }
 
 const ARGOCD_KINDS = ['Application', 'ApplicationSet', 'AppProject']
@@ -56,6 +61,6 @@ export function isNamespacedKind(scope: RenderScope, manifest: Manifest): boolea
   if (groupOf(manifest) === 'argoproj.io' && ARGOCD_KINDS.includes(kindOf(manifest))) return true
   if (CLUSTER_SCOPED_KINDS.some(({ group, kind }) => group === groupOf(manifest) && kind === kindOf(manifest)))
     return false
-  const definition = scope.deployedOfKind('CustomResourceDefinition').find((crd) => crdDefinesKindOf(crd, manifest))
+  const definition = scope.deployed.ofKind('CustomResourceDefinition').find((crd) => crdDefinesKindOf(crd, manifest))
   return definition && crdSpecOf(definition.object).scope !== 'Cluster'
 }

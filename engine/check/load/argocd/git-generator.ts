@@ -10,7 +10,6 @@ import { createFinding } from '../../findings/rule.ts'
 import { isFile } from '../../model/files/file-tree.ts'
 import { baseName, join, parentOf } from '../../model/files/paths.ts'
 import type { Finding } from '../../model/findings/finding.ts'
-import { incrementalFilter } from '../gitops/incremental-scan.ts'
 import {
   isFinding,
   isTrueAt,
@@ -68,11 +67,10 @@ const pathspecMatcher = (pattern: string): ((path: string) => boolean) =>
 
 const NEW_GLOBBING = 'applicationsetcontroller.enable.new.git.file.globbing'
 
-const withNewGlobbing = incrementalFilter(({ object }) => jsonTextAt(object, 'data', NEW_GLOBBING) === 'true')
-
-const usesNewGlobbing = ({ scope }: GeneratorContext): boolean =>
-  [scope.deployedOfKind('ConfigMap'), scope.declared.configMapsWithKey(NEW_GLOBBING)].flatMap(withNewGlobbing).length >
-  0
+const usesNewGlobbing = ({ scope: { deployed, declared } }: GeneratorContext): boolean =>
+  [deployed, declared]
+    .flatMap(({ configMapsWithKey }) => configMapsWithKey(NEW_GLOBBING))
+    .some(({ object }) => jsonTextAt(object, 'data', NEW_GLOBBING) === 'true')
 
 /** `{a,b}` */
 const BRACE_ALTERNATIVES = /\{[^{},]*,/

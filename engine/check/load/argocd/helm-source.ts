@@ -159,7 +159,7 @@ export function loadHelmSource(source: ArgoSource): LoadedChart {
     layers,
     ...versionCapabilities(scope.context.config),
     ...(plainVersion && { kubeVersion: plainVersion }),
-    apiVersions: apiVersions.length > 0 ? apiVersions : scope.apiVersions,
+    ...(apiVersions.length > 0 ? { apiVersions } : { currentApiVersions: scope.deployed.apiVersions }),
     place: fieldPlace(settings, textOrEmptyAt(settings, 'chart') ? 'chart' : 'path'),
     skipsCrds: isTrueAt(helm, 'skipCrds'),
     skipsSchemaValidation: isTrueAt(helm, 'skipSchemaValidation'),

@@ -33,13 +33,13 @@ const hasCustomHealthCheck = (scope: RenderScope): boolean =>
 function waitsForConsumer(scope: RenderScope, claim: Manifest): boolean | undefined {
   const { spec } = asWritten<PersistentVolumeClaim>(claim.object)
   const className = annotationText(claim.object, BETA_STORAGE_CLASS_ANNOTATION) ?? spec?.storageClassName
-  const isReserved = scope
-    .deployedOfKind('PersistentVolume')
+  const isReserved = scope.deployed
+    .ofKind('PersistentVolume')
     .some(({ object }) => asWritten<PersistentVolume>(object).spec?.claimRef?.name === nameOf(claim))
   const hasNode = annotationText(claim.object, SELECTED_NODE_ANNOTATION) !== undefined
   if (spec?.volumeName || className === '' || isReserved || hasNode) return false
-  const classes = scope
-    .deployedOfKind('StorageClass')
+  const classes = scope.deployed
+    .ofKind('StorageClass')
     .filter((storageClass) =>
       className ? nameOf(storageClass) === className : isDefaultStorageClass(storageClass.object),
     )

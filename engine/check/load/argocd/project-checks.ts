@@ -127,12 +127,12 @@ function createdNamespaceViolation(
   const field = listRefusingKind(project, namespace, false)
   if (!field) return undefined
   const isManaged = locatedAt(application, 'spec', 'syncPolicy', 'managedNamespaceMetadata').value !== undefined
-  const definitions = [...scope.deployedOfKind('Namespace'), ...scope.declared.ofKind('Namespace')].filter(
+  const definitions = [...scope.deployed.ofKind('Namespace'), ...scope.declared.ofKind('Namespace')].filter(
     (other) => nameOf(other) === nameOf(namespace),
   )
   const exists = deploysToOwnNamespace(application) || !definitions.every(isCreatedNamespace)
   if (exists && !isManaged) return undefined
-  const mayBeCreatedByOthers = definitions.length > 1 || scope.incompletelyRendered.length > 0
+  const mayBeCreatedByOthers = definitions.length > 1 || scope.deployed.incompletelyRendered().length > 0
   return {
     location: locationIn(namespace),
     field,
@@ -218,11 +218,11 @@ const unmodelledFieldAssumptions = ({ name, spec }: AppProject): readonly Assump
 function checkMissingProject(scope: RenderScope, gitOpsObject: GitOpsObject, name: string): ProjectResult {
   if (name === DEFAULT_PROJECT) return { findings: [], assumptions: [] }
   const location = locationIn(gitOpsObject, ['spec', 'project'])
-  const names = [...scope.deployedOfKind('AppProject'), ...scope.declared.ofKind('AppProject')].flatMap(
+  const names = [...scope.deployed.ofKind('AppProject'), ...scope.declared.ofKind('AppProject')].flatMap(
     (project) => nameOf(project) ?? [],
   )
   const similar = similarName(name, [...names, DEFAULT_PROJECT])
-  const isAllRendered = scope.incompletelyRendered.length === 0
+  const isAllRendered = scope.deployed.incompletelyRendered().length === 0
   if (similar || (names.length > 0 && isAllRendered)) {
     const cause = {
       type: 'missing-project',

@@ -41,7 +41,7 @@ export interface AppProject {
 /** What is deployed comes first, because it may be patched. Several definitions belong to different installations of Argo CD. */
 export function projectDefinitions(scope: RenderScope, name: string): readonly Manifest[] {
   const hasName = (project: Manifest): boolean => nameOf(project) === name
-  const deployed = scope.deployedOfKind('AppProject').filter(hasName)
+  const deployed = scope.deployed.ofKind('AppProject').filter(hasName)
   return deployed.length > 0 ? deployed : scope.declared.ofKind('AppProject').filter(hasName)
 }
 

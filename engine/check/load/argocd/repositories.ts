@@ -110,7 +110,7 @@ const SAMPLED_PATHS = 40
 
 function sampledPaths(scope: RenderScope, repository: string): readonly PathReference[] {
   const lists = ['Application', 'ApplicationSet'].flatMap((kind) => [
-    scope.deployedOfKind(kind),
+    scope.deployed.ofKind(kind),
     scope.declared.ofKind(kind),
   ])
   const byPath = new Map<string, PathReference>()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { memoryFiles } from '../../model/files/file-tree.ts'
-import { declaredObjectsOf } from '../entry-points/declared.ts'
+import { declaredObjectsOf } from '../entry-points/known-objects.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { tree, yaml } from '../fixtures.ts'
 import { renderScope } from '../gitops/fixtures.ts'
@@ -14,7 +14,8 @@ test('each repository of the input has the settings of its own values file', () 
   })
   const { manifests } = readManifests(application('argocd', 'path: argocd'), 'argocd.yaml')
   const declared = declaredObjectsOf([{ path: 'argocd.yaml', file: 'argocd.yaml', manifests }])
-  const urlIn = (root) => argoSetting({ context: { files }, root, declared, deployedOfKind: () => [] }, 'url').text
+  const urlIn = (root) =>
+    argoSetting({ context: { files }, root, declared, deployed: declaredObjectsOf([]) }, 'url').text
   expect(['one', 'two'].map(urlIn)).toEqual(['first', 'second'])
 })
 

@@ -9,10 +9,10 @@ import { weakCache } from '../../../std/cache.ts'
 import { isMap } from '../../../std/json-value.ts'
 import { isFile } from '../../model/files/file-tree.ts'
 import { join, segmentsOf } from '../../model/files/paths.ts'
-import { nameOf } from '../../model/objects/identity.ts'
+import { kindOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { incrementalFilter } from '../gitops/incremental-scan.ts'
-import type { RenderScope } from '../gitops/tool.ts'
+import type { KnownObjects, RenderScope } from '../gitops/tool.ts'
 import {
   isFinding,
   type LocatedField,
@@ -39,11 +39,33 @@ export interface ArgoSetting {
   readonly text: string
 }
 
-/** The values of a source that may install Argo CD, from weakest to strongest. A local chart may have the argo-cd chart as a dependency. */
+const specOf = (manifest: Manifest): LocatedField => locatedAt(locatedManifest(manifest), 'spec')
+
+/** A local chart may have the argo-cd chart as a dependency. */
+function mayInstallArgoCd(source: LocatedField): boolean {
+  const chart = textOrEmptyAt(source, 'chart') || textOrEmptyAt(source, 'path')
+  return /argo-?cd/.test(chart) || textOrEmptyAt(source, 'repoURL').endsWith(`/${CHART}`)
+}
+
+function installingSourcesOf(application: Manifest): readonly LocatedField[] {
+  const spec = specOf(application)
+  return [locatedAt(spec, 'source'), ...locatedItemsAt(spec, 'sources')].filter(mayInstallArgoCd)
+}
+
+const installingApplications = incrementalFilter((application) => installingSourcesOf(application).length > 0)
+const installingReleases = incrementalFilter(
+  (release) => textOrEmptyAt(specOf(release), 'chart', 'spec', 'chart') === CHART,
+)
+
+/** The Applications that may install Argo CD, followed by the HelmReleases that do. */
+export const argoInstallersAmong = (objectsOfKind: KnownObjects['ofKind']): readonly Manifest[] => [
+  ...installingApplications(objectsOfKind('Application')),
+  ...installingReleases(objectsOfKind('HelmRelease')),
+]
+
+/** The values of a source that may install Argo CD, from weakest to strongest. */
 function installerValues({ context: { files }, root }: RenderScope, source: LocatedField): readonly LocatedField[] {
   const folder = textOrEmptyAt(source, 'path')
-  const chart = textOrEmptyAt(source, 'chart') || folder
-  if (!/argo-?cd/.test(chart) && !textOrEmptyAt(source, 'repoURL').endsWith(`/${CHART}`)) return []
   const inRepository = (file: string): readonly string[] => {
     // `$values/argocd/values.yaml` names a file of another source, which is taken to be this repository.
     if (file.startsWith('$')) return [file.slice(file.indexOf('/') + 1)]
@@ -61,23 +83,19 @@ function installerValues({ context: { files }, root }: RenderScope, source: Loca
 }
 
 function settingsInChartValues(scope: RenderScope): readonly LocatedField[] {
-  const specsOf = (kind: string): readonly LocatedField[] =>
-    scope.declared.ofKind(kind).map((manifest) => locatedAt(locatedManifest(manifest), 'spec'))
-  const ofApplications = specsOf('Application')
-    .flatMap((spec) => [locatedAt(spec, 'source'), ...locatedItemsAt(spec, 'sources')])
-    .flatMap((source) => installerValues(scope, source))
-  const ofReleases = specsOf('HelmRelease')
-    .filter((spec) => textOrEmptyAt(spec, 'chart', 'spec', 'chart') === CHART)
-    .map((spec) => locatedAt(spec, 'values'))
-  return [...ofApplications, ...ofReleases]
+  const valuesOf = (installer: Manifest): readonly LocatedField[] =>
+    kindOf(installer) === 'HelmRelease'
+      ? [locatedAt(specOf(installer), 'values')]
+      : installingSourcesOf(installer).flatMap((source) => installerValues(scope, source))
+  return scope.declared
+    .argoInstallers()
+    .flatMap(valuesOf)
     .map((values) => locatedAt(values, 'configs', 'cm'))
     .filter(({ value }) => isMap(value))
 }
 
-const argoConfigMaps = incrementalFilter((configMap) => nameOf(configMap) === SETTINGS_NAME)
-
-const settingsInConfigMaps = (configMaps: readonly Manifest[]): readonly LocatedField[] =>
-  argoConfigMaps(configMaps).map((configMap) => locatedAt(locatedManifest(configMap), 'data'))
+const settingsInConfigMaps = ({ named }: KnownObjects): readonly LocatedField[] =>
+  named('ConfigMap', SETTINGS_NAME).map((configMap) => locatedAt(locatedManifest(configMap), 'data'))
 
 interface SettingsInRepository {
   readonly root: string
@@ -91,10 +109,7 @@ function declaredSettings(scope: RenderScope): readonly LocatedField[] {
   const { declared, root } = scope
   const latest = latestDeclaredSettings.get(declared)
   if (latest?.root === root) return latest.settings
-  const settings = [
-    ...settingsInChartValues(scope),
-    ...settingsInConfigMaps(declared.named('ConfigMap', SETTINGS_NAME)),
-  ]
+  const settings = [...settingsInChartValues(scope), ...settingsInConfigMaps(declared)]
   latestDeclaredSettings.set(declared, { root, settings })
   return settings
 }
@@ -108,7 +123,7 @@ export function declaredSettingValues(scope: RenderScope): readonly unknown[] {
 
 /** A deployed `argocd-cm` replaces what is only written in the input, which may be a patch or belong to another cluster. */
 export function argoSetting(scope: RenderScope, key: string): ArgoSetting {
-  const deployed = settingsInConfigMaps(scope.deployedOfKind('ConfigMap'))
+  const deployed = settingsInConfigMaps(scope.deployed)
   const isDeployed = deployed.length > 0
   const settings = isDeployed ? deployed : declaredSettings(scope)
   const field = settings.map((data) => locatedAt(data, key)).findLast(({ value }) => value !== undefined)

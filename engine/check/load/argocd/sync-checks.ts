@@ -5,6 +5,8 @@
  */
 import { withAppliedConfiguration } from '../../../kubectl/commands/apply/configuration.ts'
 import { byteLength } from '../../../std/byte-length.ts'
+import { LIST_GENERATION, memoize } from '../../../std/cache.ts'
+import { stringifyJson } from '../../../std/int64.ts'
 import { jsonMapAt } from '../../../std/json-value.ts'
 import { syncBlockedRule } from '../../findings/gitops/sync-blocked.ts'
 import { createFinding } from '../../findings/rule.ts'
@@ -24,6 +26,9 @@ import { syncOptionsOf } from './sync-steps.ts'
 
 const MAX_ANNOTATION_BYTES = 256 * 1024
 
+/** Go writes `<` as `\u003c`, and a character of an annotation stands once more by itself, in up to three bytes. */
+const MAX_BYTES_PER_CHARACTER = 10
+
 function missingNamespaceFindings(
   scope: RenderScope,
   gitOpsObject: GitOpsObject,
@@ -38,13 +43,15 @@ function missingNamespaceFindings(
   return [createFinding(syncBlockedRule, locationIn(first, ['metadata']), cause)]
 }
 
-function isTooLargeForClientSideApply({ object }: Manifest): boolean {
+/** Both revisions of a change share most of their objects. */
+const isTooLargeForClientSideApply = memoize((object: Manifest['object']): boolean => {
+  if (stringifyJson(object).length * MAX_BYTES_PER_CHARACTER < MAX_ANNOTATION_BYTES) return false
   const annotations = jsonMapAt(withAppliedConfiguration(object), 'metadata', 'annotations')
   const texts = Object.entries(annotations)
     .flat()
     .filter((text) => typeof text === 'string')
   return byteLength(texts.join('')) > MAX_ANNOTATION_BYTES
-}
+}, LIST_GENERATION)
 
 function unappliableFindings(options: readonly string[], manifest: Manifest): readonly Finding[] {
   const type = argoWriteType(options, manifest)
@@ -53,7 +60,7 @@ function unappliableFindings(options: readonly string[], manifest: Manifest): re
     return [
       createFinding(syncBlockedRule, locationIn(manifest, ['metadata', 'generateName']), { type: 'generate-name' }),
     ]
-  if (type === 'client-side' && isTooLargeForClientSideApply(manifest))
+  if (type === 'client-side' && isTooLargeForClientSideApply(manifest.object))
     return [
       createFinding(syncBlockedRule, locationIn(manifest, ['metadata']), { type: 'too-large-for-client-side-apply' }),
     ]

@@ -26,7 +26,7 @@ import { type LoadedChart, loadChart } from '../helm/helm.ts'
 import { likelyNamespace, namespaceGuess } from '../helm/namespace-guess.ts'
 import { loadKustomization } from '../kustomize/kustomize.ts'
 import { buildRepeatably, type RepeatableBuild } from '../kustomize/kustomize-charts.ts'
-import { type LoadedUnit, unitLoader, withDeferral } from '../outline/units.ts'
+import { type LoadedUnit, outlineOf, unitLoader } from '../outline/units.ts'
 import { prepare } from '../prepare/prepare.ts'
 import type { VariableValues } from '../prepare/variables.ts'
 import { HELM_COMMAND, helmDelivery } from '../steps/helm.ts'
@@ -214,7 +214,10 @@ function sourceLoader<Key extends SourceKey>(
   const loadUnit = unitLoader<Key, LoadedSource>(
     name,
     ({ path }) => path,
-    (context, key) => withDeferral(context, key, (deferring) => render(deferring, key)),
+    (context, key) => {
+      const outlined = key.isOutline && outlineOf(context, key.unit, (deferring) => render(deferring, key))
+      return outlined || render(context, key)
+    },
   )
   return (context, key) => loadUnit(context, [key.path], key)
 }
@@ -226,8 +229,7 @@ interface ChartKey extends SourceKey {
 
 const loadChartSource = sourceLoader('chart source', ({ files }, { path, release, hasOnlyDefaults }: ChartKey) => {
   const loaded = loadChart(files, path, release)
-  const isDeferred = Boolean(files.deferred?.length)
-  if (!hasOnlyDefaults || isDeferred) return loaded
+  if (!hasOnlyDefaults || files.deferral) return loaded
   return { ...withDefaultsOnly(files, path, loaded), fileCount: loaded.fileCount }
 })
 

@@ -19,7 +19,7 @@ import { lazyManifest, startOf } from '../files/positions.ts'
 import { fileText } from '../files/text.ts'
 import { pathInSource } from '../gitops/repository.ts'
 import type { GitOpsObject } from '../gitops/tool.ts'
-import type { DiscoveredSource } from './declared.ts'
+import type { DiscoveredSource } from './discovered-source.ts'
 
 /**
  * A template that has `apiVersion: argoproj.io/…` and `kind: Application` on consecutive lines. The text is searched, because a template

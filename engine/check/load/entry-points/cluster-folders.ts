@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../../std/group-by.ts'
 import { fluxObjectKey, isKustomization } from '../flux/objects.ts'
-import type { DiscoveredSource } from './declared.ts'
+import type { DiscoveredSource } from './discovered-source.ts'
 
 /**
  * Maps each plain manifest file to its `clusters/NAME` folder. A folder that defines a Kustomization twice or has a nested `flux-system`

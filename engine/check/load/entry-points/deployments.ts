@@ -5,7 +5,7 @@ import type { Application, Skipped } from '../../model/applications/application.
 import { kindOf, titleOf } from '../../model/objects/identity.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { IN_CLUSTER, type RenderedApplication } from '../gitops/tool.ts'
-import type { DiscoveredSource } from './declared.ts'
+import type { DiscoveredSource } from './discovered-source.ts'
 import type { EntryPoint } from './entry-points.ts'
 import { type EntryPointFacts, factsOf } from './facts.ts'
 import { destinationOf } from './follow.ts'
@@ -90,6 +90,7 @@ export function renderGitOpsApplications(
           delivery: target.delivery,
           release: target.release,
           chartValues: target.chartValues,
+          ...(target.indexed && { indexed: target.indexed }),
           ...(entry.outline && { outline: entry.outline }),
         }
         return { application, skipped }

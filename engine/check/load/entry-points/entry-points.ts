@@ -10,11 +10,12 @@ import { kindOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { withReadListener } from '../../queries/reads.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
-import type { DeclaredObjects } from '../gitops/tool.ts'
 import { type UnitKey, unitLoader } from '../outline/units.ts'
 import { clusterFolders } from './cluster-folders.ts'
-import { type DiscoveredSource, declaredObjectsOf } from './declared.ts'
+import type { DiscoveredSource } from './discovered-source.ts'
+import { declaredObjectsOf } from './known-objects.ts'
 import { type RenderedEntry, renderOrOutline } from './outlined-entry.ts'
+import type { EntryScope, IndexPermission } from './render-object.ts'
 import { gitOpsToolOf } from './tools.ts'
 
 export interface EntryPoint extends RenderedEntry {
@@ -65,23 +66,28 @@ type EntryResult = RenderedEntry & Pick<EntryPoint, 'filesRead'>
 function renderEntryPoint(
   context: DiscoveryContext,
   key: EntryKey & UnitKey,
-  { declared }: { readonly declared: DeclaredObjects },
+  { declared, indexPermission }: Pick<EntryScope, 'declared' | 'indexPermission'>,
 ): EntryResult {
   const { files } = context
   const filesRead = new Set<string>()
   const deploying = withReadListener(files, ({ path, purpose }) => {
     if (purpose !== 'scan') filesRead.add(files.realPath(path))
   })
-  const entry = renderOrOutline(key, key.manifests, {
+  const entry = renderOrOutline(key.manifests, {
     context: { ...context, files: { ...deploying, unrecorded: files } },
     root: repositoryRoot(files, key.label),
     declared,
+    entry: { unit: key.unit, isOutline: key.isOutline, label: key.label },
+    indexPermission,
   })
   // What is read later, such as for the place of a finding, is not deployed.
   return { ...entry, filesRead: new Set(filesRead) }
 }
 
 const loadEntryPoint = unitLoader('entry point', ({ label }: EntryKey) => label, renderEntryPoint)
+
+const indexPermissionOf = ({ options: { outlining } }: DiscoveryContext): IndexPermission | undefined =>
+  outlining && { mayUseIndexFor: (unit) => !outlining.renderedUnits.has(unit) }
 
 /** Only `roots` can become entry points. */
 export function renderEntryPoints(
@@ -92,7 +98,7 @@ export function renderEntryPoints(
   const { files } = outer
   const candidates = roots.filter(({ manifests }) => manifests.some(gitOpsToolOf))
   if (candidates.length === 0) return []
-  const declared = declaredObjectsOf(all)
+  const inputs = { declared: declaredObjectsOf(all), indexPermission: indexPermissionOf(outer) }
   const isUsedBy = ({ filesRead }: EntryPoint, { file }: DiscoveredSource): boolean =>
     filesRead.has(files.realPath(file))
   const clusters = clusterFolders(all)
@@ -107,7 +113,7 @@ export function renderEntryPoints(
     const manifests = [...siblings, ...sources].flatMap((source) => source.manifests)
     // The installations of an app-of-apps chart share a label, and each has the place of its values file.
     const names = [label, manifests.find(gitOpsToolOf)!.place.file]
-    const entry = { label, sources, siblings, ...loadEntryPoint(outer, names, { label, manifests }, { declared }) }
+    const entry = { label, sources, siblings, ...loadEntryPoint(outer, names, { label, manifests }, inputs) }
     // An earlier candidate that this one deploys is not an entry point after all.
     const remaining = entries.filter((earlier) => !earlier.sources.every((source) => isUsedBy(entry, source)))
     entries = [...remaining, entry]

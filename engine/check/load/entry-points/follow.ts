@@ -3,21 +3,16 @@
  * results, until none is left.
  */
 
-import { isLimitError, type Limit } from '../../../std/budget.ts'
-import { groupBy } from '../../../std/group-by.ts'
+import type { Limit } from '../../../std/budget.ts'
 import { tooLargeRule } from '../../findings/cluster/too-large.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { failedLoad, type SourceLoadResult } from '../../model/applications/application.ts'
-import { type Guess, withGuesses } from '../../model/applications/guess.ts'
-import type { Doubt } from '../../model/findings/doubt.ts'
+import { failedLoad } from '../../model/applications/application.ts'
+import type { DeferredSource } from '../../model/files/outline.ts'
 import { kindOf, nameOf, titleOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { writtenMetadata } from '../../model/objects/metadata.ts'
 import { isApplicationOrSet } from '../argocd/repositories.ts'
 import { catchInternalErrors } from '../files/internal-errors.ts'
-import { withLocalPlaces } from '../files/remote-parts.ts'
-import { deployerVariableDoubts } from '../flux/variable-doubts.ts'
-import { apiVersionsOf } from '../gitops/api-versions.ts'
 import {
   type GitOpsObject,
   IN_CLUSTER,
@@ -25,103 +20,11 @@ import {
   type RenderedGitOpsObject,
   type RenderScope,
 } from '../gitops/tool.ts'
-import { fieldDoubts } from '../gitops/understood-fields.ts'
-import { withPostProcessing } from '../helm/adjust.ts'
+import { newGrowingCluster } from './known-objects.ts'
+import { type EntryScope, type RenderedObject, renderObject, uncheckedApplication } from './render-object.ts'
 import { gitOpsToolOf } from './tools.ts'
 
 export const GITOPS_OBJECTS: Limit = { what: 'Flux and Argo CD objects followed from one entry point', max: 5000 }
-
-export type BaseScope = Pick<RenderScope, 'context' | 'root' | 'declared'>
-
-/** What an entry point has deployed so far. */
-function newDeployedIndex(): Pick<RenderScope, 'deployedOfKind'> & {
-  readonly add: (manifests: readonly Manifest[]) => void
-  readonly apis: ReadonlySet<string>
-} {
-  const byKind = new Map<string, Manifest[]>()
-  const apis = new Set<string>()
-  const add = (manifests: readonly Manifest[]): void => {
-    for (const manifest of manifests) {
-      if (!byKind.has(kindOf(manifest))) byKind.set(kindOf(manifest), [])
-      byKind.get(kindOf(manifest))!.push(manifest)
-      for (const api of apiVersionsOf(manifest)) apis.add(api)
-    }
-  }
-  return { add, apis, deployedOfKind: (kind) => byKind.get(kind) ?? [] }
-}
-
-/** The application of a GitOps object that could not be rendered. It has only the findings that say why. */
-const uncheckedApplication = (
-  gitOpsObject: GitOpsObject,
-  loaded: ReturnType<typeof failedLoad>,
-): RenderedApplication => ({
-  ...loaded,
-  name: titleOf(gitOpsObject),
-  type: 'manifests',
-  path: gitOpsObject.place.file,
-  skipped: [],
-})
-
-function renderWithinLimits(gitOpsObject: GitOpsObject, scope: RenderScope): readonly RenderedApplication[] {
-  try {
-    return gitOpsToolOf(gitOpsObject)!.render(gitOpsObject, scope)
-  } catch (thrown) {
-    if (!isLimitError(thrown)) throw thrown
-    const cause = { type: 'render-limit', deployer: titleOf(gitOpsObject), exceeded: thrown.message } as const
-    const finding = createFinding(tooLargeRule, { place: gitOpsObject.place }, cause)
-    return [uncheckedApplication(gitOpsObject, failedLoad([finding]))]
-  }
-}
-
-/**
- * Renders one GitOps object and records its guesses and doubts. A finding in a fetched file is moved to the GitOps object, which the user
- * can edit.
- *
- * @param inherited The doubts about the application that deploys the GitOps object.
- */
-function renderedApplicationsOf(
-  gitOpsObject: GitOpsObject,
-  scope: RenderScope,
-  inherited: readonly Doubt[] = [],
-): readonly RenderedApplication[] {
-  let targets: readonly RenderedApplication[] | undefined
-  const guesses = new Map<string, Guess>()
-  const addGuess = (guess: Guess): void => void guesses.set(guess.assumption.subject + guess.assumption.message, guess)
-  const crash = catchInternalErrors(gitOpsObject.place.file, () => {
-    targets = renderWithinLimits(gitOpsObject, { ...scope, addGuess }).map((application) =>
-      withGuesses(application, [...guesses.values()]),
-    )
-    return failedLoad([])
-  })
-  const located = (loaded: SourceLoadResult): SourceLoadResult => withLocalPlaces(loaded, () => gitOpsObject.place)
-  const inRepository = (target: RenderedApplication): RenderedApplication => ({
-    ...target,
-    ...located(target),
-    release: target.release && withPostProcessing(target.release, located),
-  })
-  // The reach of a parent's doubt is about the parent's own chart.
-  const doubtsAboutObject = [
-    ...inherited.map(withoutChartValues),
-    ...deployerVariableDoubts(gitOpsObject),
-    ...fieldDoubts(gitOpsObject),
-  ]
-  const doubted = (target: RenderedApplication): RenderedApplication => {
-    const doubts = mergedByReason([...doubtsAboutObject, ...(target.doubts ?? [])])
-    return { ...target, doubts: doubts.length > 0 ? doubts : undefined }
-  }
-  return targets?.map(inRepository).map(doubted) ?? [uncheckedApplication(gitOpsObject, crash)]
-}
-
-const withoutChartValues = (doubt: Doubt): Doubt =>
-  doubt.reach?.chartValues || doubt.reach?.isReleaseName ? { ...doubt, reach: undefined } : doubt
-
-/** One Secret may hold several values of a chart. */
-const mergedByReason = (doubts: readonly Doubt[]): readonly Doubt[] =>
-  [...groupBy(doubts, ({ reason }) => reason).values()].map((same) =>
-    same.every(({ reach }) => reach?.chartValues)
-      ? { ...same[0]!, reach: { chartValues: same.flatMap(({ reach }) => reach!.chartValues!) } }
-      : withoutChartValues(same[0]!),
-  )
 
 function tooManyObjectsResult(gitOpsObject: GitOpsObject): RenderedApplication {
   const cause = { type: 'too-many-deployers', deployer: titleOf(gitOpsObject), limit: GITOPS_OBJECTS } as const
@@ -220,20 +123,17 @@ function takeNextToRender({ pending }: RenderQueue, scope: RenderScope): GitOpsO
   return pending.splice(Math.max(index, 0), 1)[0]!
 }
 
+interface FollowedObjects {
+  readonly rendered: readonly RenderedGitOpsObject[]
+  /** In an outline, the charts and kustomizations that were put off. */
+  readonly deferred: readonly DeferredSource[]
+}
+
 /** @param manifests Those of the entry point. */
-export function renderRecursively(
-  manifests: readonly Manifest[],
-  baseScope: BaseScope,
-): readonly RenderedGitOpsObject[] {
-  const deployed = newDeployedIndex()
-  const incompletelyRendered: GitOpsObject[] = []
-  const currentScope = (): RenderScope => ({
-    ...baseScope,
-    deployedOfKind: deployed.deployedOfKind,
-    incompletelyRendered,
-    apiVersions: [...deployed.apis],
-    addGuess: () => {},
-  })
+export function renderRecursively(manifests: readonly Manifest[], entryScope: EntryScope): FollowedObjects {
+  const { context, root, declared } = entryScope
+  const { deployed, add: addDeployed, markIncomplete } = newGrowingCluster()
+  const currentScope = (): RenderScope => ({ context, root, declared, deployed, addGuess: () => {} })
   const withoutNamespace = manifests.filter((one) => isApplicationOrSet(one) && !writtenMetadata(one.object).namespace)
   const queue: RenderQueue = {
     written: new Set(manifests),
@@ -242,26 +142,34 @@ export function renderRecursively(
     queuedKeys: new Set(),
     withoutNamespace: new Set(withoutNamespace.map(titleOf)),
   }
-  deployed.add(baseScope.context.existing)
-  deployed.add(manifests)
+  addDeployed(context.existing)
+  addDeployed(manifests)
   enqueueGitOpsObjects(queue, manifests, undefined)
 
   const inherited = new Map<GitOpsObject, RenderedApplication['doubts']>()
-  const { deferred = [] } = baseScope.context.files
+  const deferred: DeferredSource[] = []
+  const render = (gitOpsObject: GitOpsObject, cluster: string | undefined): RenderedObject => {
+    const result = renderObject(
+      { gitOpsObject, cluster, inheritedDoubts: inherited.get(gitOpsObject) },
+      entryScope,
+      deployed,
+    )
+    deferred.push(...(result.outline?.deferred ?? []))
+    return result
+  }
   const rendered: RenderedGitOpsObject[] = []
   while (queue.pending.length > 0) {
-    const scope = currentScope()
-    const gitOpsObject = takeNextToRender(queue, scope)
+    const gitOpsObject = takeNextToRender(queue, currentScope())
     const cluster = queue.clusters.get(gitOpsObject)
-    if (rendered.length >= GITOPS_OBJECTS.max)
-      return [...rendered, { gitOpsObject, cluster, applications: [tooManyObjectsResult(gitOpsObject)] }]
-    const deferredBefore = deferred.length
-    const applications = renderedApplicationsOf(gitOpsObject, scope, inherited.get(gitOpsObject))
+    if (rendered.length >= GITOPS_OBJECTS.max) {
+      const tooMany = { gitOpsObject, cluster, applications: [tooManyObjectsResult(gitOpsObject)] }
+      return { rendered: [...rendered, tooMany], deferred }
+    }
+    const { applications, outline } = render(gitOpsObject, cluster)
     rendered.push({ gitOpsObject, cluster, applications })
-    if (deferred.length > deferredBefore || applications.some(isIncompletelyRendered))
-      incompletelyRendered.push(gitOpsObject)
+    if (outline || applications.some(isIncompletelyRendered)) markIncomplete(gitOpsObject)
     for (const application of applications) {
-      deployed.add(application.manifests)
+      addDeployed(application.manifests)
       for (const child of application.manifests.filter(gitOpsToolOf)) inherited.set(child, application.doubts)
       enqueueGitOpsObjects(queue, application.manifests, destinationOf(application, cluster))
     }
@@ -270,18 +178,19 @@ export function renderRecursively(
   // A chart that asked for an API before its CRD was deployed is rendered again.
   const finalScope = currentScope()
   const missedAnApi = ({ missedApiVersions = [] }: RenderedApplication): boolean =>
-    missedApiVersions.some((api) => deployed.apis.has(api))
+    missedApiVersions.some((api) => deployed.apiVersions().includes(api))
   const withFinalApis = (result: RenderedGitOpsObject): RenderedGitOpsObject =>
     result.applications.some(missedAnApi)
       ? {
           ...result,
-          applications: renderedApplicationsOf(result.gitOpsObject, finalScope, inherited.get(result.gitOpsObject)),
+          applications: render(result.gitOpsObject, result.cluster).applications,
         }
       : result
   const results = rendered.map(withFinalApis)
   // An outline lacks most of the objects that these checks look for.
-  if (deferred.length > 0) return results.map((result) => withOutlineInputs(result, finalScope))
-  return results
+  if (deferred.length > 0) return { rendered: results.map((result) => withOutlineInputs(result, finalScope)), deferred }
+  const checked = results
     .map((result) => withObjectChecks(result, finalScope))
     .map((result, _index, all) => withReferenceFindings(result, finalScope, all))
+  return { rendered: checked, deferred }
 }

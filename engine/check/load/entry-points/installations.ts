@@ -17,7 +17,7 @@ import { startOf } from '../files/positions.ts'
 import type { RenderedApplication } from '../gitops/tool.ts'
 import { withOnlyOutlines, withoutOutlines } from '../outline/units.ts'
 import { type ChartInstallation, chartInstallationsOf, commonValuesOf } from './app-of-apps.ts'
-import type { DiscoveredSource } from './declared.ts'
+import type { DiscoveredSource } from './discovered-source.ts'
 import { type EntryPoint, renderEntryPoints, repositoryRoot } from './entry-points.ts'
 
 interface Installation {
@@ -56,18 +56,23 @@ function failuresOf(entries: readonly EntryPoint[]): Failures {
   }
 }
 
-const outlinesOf = ({ installations }: Reading): readonly EntryPoint[] =>
-  installations.flatMap(({ outlinedEntries }) => outlinedEntries())
+type EntryView = (installation: Installation) => readonly EntryPoint[]
 
-/** The reading under which less of `view` fails, or undefined for a tie. If nothing fails under the first, the second is not loaded. */
-function withFewerFailures(
-  first: Reading,
-  second: Reading,
-  view: (reading: Reading) => readonly EntryPoint[],
-): Reading | undefined {
-  const ofFirst = failuresOf(view(first))
-  if (ofFirst.places === 0) return undefined
-  const ofSecond = failuresOf(view(second))
+/** The failures in the environments of a reading. It stops at the first environment after which more than `enough` places fail. */
+function failuresUnder({ installations }: Reading, view: EntryView, enough = Number.POSITIVE_INFINITY): Failures {
+  const entries: EntryPoint[] = []
+  for (const installation of installations) {
+    entries.push(...view(installation))
+    if (failuresOf(entries).places > enough) break
+  }
+  return failuresOf(entries)
+}
+
+/** The reading under which less fails, or undefined for a tie. If nothing fails under the first, the second is not loaded. */
+function withFewerFailures(first: Reading, second: Reading, view: EntryView): Reading | undefined {
+  if (failuresUnder(first, view, 0).places === 0) return undefined
+  const ofSecond = failuresUnder(second, view)
+  const ofFirst = failuresUnder(first, view, ofSecond.places)
   const difference = ofSecond.places - ofFirst.places || ofSecond.inWorstEnvironment - ofFirst.inWorstEnvironment
   if (difference === 0) return undefined
   return difference < 0 ? second : first
@@ -77,7 +82,9 @@ function withFewerFailures(
 const bestOf = (readings: readonly Reading[]): Reading =>
   readings.reduce(
     (best, reading) =>
-      withFewerFailures(best, reading, outlinesOf) ?? withFewerFailures(best, reading, entriesOf) ?? best,
+      withFewerFailures(best, reading, ({ outlinedEntries }) => outlinedEntries()) ??
+      withFewerFailures(best, reading, ({ entries }) => entries()) ??
+      best,
   )
 
 /** What becomes of an application in another reading: it stays in its environment, moves to a new one, or its chart fails to render. */

@@ -17,7 +17,11 @@ test('an outline looks for the ConfigMaps and Secrets with values that the manif
 const SOURCE = 'sourceRef: {kind: GitRepository, name: flux-system}'
 
 /** The outline of a cluster that deploys a kustomization with `deferred`, and a chart whose values are in the ConfigMap `settings`. */
-function outlineOf(deferred: string, valuesFrom: string, options = { outlining: { renderedUnits: new Set() } }) {
+function outlineOf(
+  deferred: string,
+  valuesFrom: string,
+  options = { outlining: { defersSources: true, renderedUnits: new Set() } },
+) {
   const files = {
     ...Object.fromEntries(Array.from({ length: OUTLINE_THRESHOLD.files }, (_, index) => [`data/${index}.json`, ''])),
     ...chartAt('web'),

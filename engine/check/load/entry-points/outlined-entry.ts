@@ -12,8 +12,9 @@ import { addRead, newReads, observed } from '../../queries/reads.ts'
 import { type FluxReference, findDeclared, fluxObjectKey, referencedTitle, referencesAt } from '../flux/objects.ts'
 import type { RenderedGitOpsObject } from '../gitops/tool.ts'
 import { mayDefine, type WantedObject } from '../outline/outlines.ts'
-import { type LoadedUnit, type UnitKey, withDeferral } from '../outline/units.ts'
-import { type BaseScope, renderRecursively } from './follow.ts'
+import type { LoadedUnit } from '../outline/units.ts'
+import { renderRecursively } from './follow.ts'
+import type { EntryScope } from './render-object.ts'
 
 export interface RenderedEntry extends LoadedUnit {
   readonly rendered: readonly RenderedGitOpsObject[]
@@ -42,7 +43,7 @@ const lacksObject = ({ rule, cause }: Finding): boolean =>
 function needsDeferredObjects(
   written: readonly Manifest[],
   { rendered, outline }: RenderedEntry & { readonly outline: Outline },
-  scope: BaseScope,
+  scope: EntryScope,
 ): boolean {
   const applications = rendered.flatMap((result) => result.applications)
   const missedApis = applications.flatMap(({ missedApiVersions = [] }) => missedApiVersions)
@@ -68,18 +69,16 @@ const asPlainData = (answer: unknown): unknown =>
   Array.isArray(answer) ? answer.map((item) => item?.object ?? item) : answer
 
 /** @param manifests Those of the entry point. */
-export function renderOrOutline(unit: UnitKey, manifests: readonly Manifest[], scope: BaseScope): RenderedEntry {
+export function renderOrOutline(manifests: readonly Manifest[], scope: EntryScope): RenderedEntry {
   const lookups = newReads()
   const declared = observed(
     'declared',
     () => scope.declared,
     (read) => addRead(lookups, read),
   )
-  const loaded = withDeferral(scope.context, unit, (context) => ({
-    rendered: renderRecursively(manifests, { ...scope, declared, context }),
-  }))
-  const { rendered, outline } = loaded
-  if (!outline) return loaded
+  const { rendered, deferred } = renderRecursively(manifests, { ...scope, declared })
+  if (deferred.length === 0) return { rendered }
+  const outline = { unit: scope.entry.unit, deferred }
   const isInsufficient = needsDeferredObjects(manifests, { rendered, outline }, scope)
   // `select/unchanged.ts` compares these with those of the other revision, in place of the objects that were not rendered.
   const otherInputs = {

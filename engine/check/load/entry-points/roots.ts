@@ -15,7 +15,7 @@ import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { startOf } from '../files/positions.ts'
 import type { GitOpsObject, RenderedApplication, RenderedGitOpsObject } from '../gitops/tool.ts'
 import { hasInlineValues, isAppOfAppsChart } from './app-of-apps.ts'
-import type { DiscoveredSource } from './declared.ts'
+import type { DiscoveredSource } from './discovered-source.ts'
 import { type EntryPoint, renderEntryPoints } from './entry-points.ts'
 import { renderInstallations } from './installations.ts'
 

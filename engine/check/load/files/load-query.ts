@@ -26,7 +26,7 @@ export interface LoadQuery<Key, Result, Others extends QueryInputs>
 export function loadQuery<Key, Result, Others extends QueryInputs = QueryInputs>(
   name: string,
   subjectOf: (key: Key) => string,
-  compute: (context: DiscoveryContext, key: Key, others: Others) => Result,
+  compute: (context: DiscoveryContext, key: Key, inputs: LoadInputs<Others>) => Result,
 ): LoadQuery<Key, Result, Others> {
   return {
     name,
@@ -37,7 +37,7 @@ export function loadQuery<Key, Result, Others extends QueryInputs = QueryInputs>
 }
 
 /** `files` and `referencesOf` are left out of the key, because what a step reads through them is recorded instead. */
-function loadKeyOf<Key>({ files: _, referencesOf: __, ...settings }: DiscoveryContext, own: Key): LoadKey<Key> {
+export function loadKeyOf<Key>({ files: _, referencesOf: __, ...settings }: DiscoveryContext, own: Key): LoadKey<Key> {
   const { source, config, options } = settings
   return {
     // `outlining` decides which sources a run renders. That is decided before a step runs, so it is no part of the key.

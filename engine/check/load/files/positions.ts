@@ -35,14 +35,18 @@ export function withObject(manifest: Manifest, object: Manifest['object']): Mani
   return origin ? withOrigin({ object, placeOf }, origin) : lazyManifest(object, placeOf)
 }
 
-/** Keeps the properties that a GitOps tool has added to the manifest. */
-function relocated(manifest: Manifest, map: (place: Place) => Place): Manifest {
-  const moved = lazyManifest(manifest.object, (...field) => map(manifest.placeOf(...field)))
-  return Object.defineProperties(moved, {
+/** Like a spread of both, but it does not evaluate the position. So it keeps the properties that a GitOps tool has added to the manifest. */
+export const withProperties = (manifest: Manifest, properties: Partial<Manifest>): Manifest =>
+  Object.defineProperties({} as Manifest, {
     ...Object.getOwnPropertyDescriptors(manifest),
-    ...Object.getOwnPropertyDescriptors(moved),
+    ...Object.getOwnPropertyDescriptors(properties),
   })
-}
+
+const relocated = (manifest: Manifest, map: (place: Place) => Place): Manifest =>
+  withProperties(
+    manifest,
+    lazyManifest(manifest.object, (...field) => map(manifest.placeOf(...field))),
+  )
 
 /** The same contents with every place mapped. It does not evaluate the positions of the manifests. */
 export const withPlaces = (loaded: SourceLoadResult, map: (place: Place) => Place): SourceLoadResult => ({

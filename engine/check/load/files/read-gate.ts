@@ -4,7 +4,7 @@
  * reading below it is allowed.
  */
 
-import { optimizationsEnabled } from '../../../std/cache.ts'
+import { getOrCompute, optimizationsEnabled, sizedCache } from '../../../std/cache.ts'
 import { isWithin } from '../../../std/paths.ts'
 import type { Config } from '../../model/applications/config.ts'
 import { type FileTree, isFile, isFolder } from '../../model/files/file-tree.ts'
@@ -134,6 +134,9 @@ function refusalFinder(files: FileTree, access: AllowedPaths): (path: string) =>
   }
 }
 
+/** A load reads a chart again for each of its releases. Texts and digests are cached by the identity of the bytes, so those are kept. */
+const REMEMBERED_BYTES = 32 * 1024 * 1024
+
 /** Returns the files that `access` allows. All others appear not to exist, and `refusal` says why. */
 export function restrictedFiles(disk: FileTree, access: AllowedPaths): FileTree {
   const chosen = [access.paths, access.named, access.configFile, access.allowed].flatMap((paths) => paths ?? [])
@@ -142,13 +145,14 @@ export function restrictedFiles(disk: FileTree, access: AllowedPaths): FileTree 
   const allowed = (path: string): string => (refusal(path) ? files.reject(`"${path}" ${refusal(path)}`) : path)
   // Discovery looks for the entry `.git` to find the root of a repository.
   const isMarker = (path: string): boolean => /(^|\/)\.git$/.test(path) && !refusal(parentOf(path))
+  const contents = sizedCache<string, Uint8Array>(REMEMBERED_BYTES, ({ length }) => length)
   return {
     ...files,
     refusal,
-    gitRemotes: (root) => gitRemotes(files, root),
+    gitRemotes: onceForEachPath((root) => gitRemotes(files, root)),
     stat: onceForEachPath((path) => (refusal(path) && !isMarker(path) ? undefined : files.stat(path))),
-    list: (path) => files.list(allowed(path)),
-    read: (path) => files.read(allowed(path)),
+    list: onceForEachPath((path) => files.list(allowed(path))),
+    read: (path) => getOrCompute(contents, path, () => files.read(allowed(path))),
   }
 }
 

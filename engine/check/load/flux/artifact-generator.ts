@@ -39,7 +39,7 @@ function parseCopyRule(from: string, to: string): CopyRule | undefined {
 }
 
 export function generatedArtifact(scope: RenderScope, { name }: FluxReference): GeneratedArtifact | undefined {
-  const artifacts = scope.deployedOfKind('ArtifactGenerator').flatMap((generator) =>
+  const artifacts = scope.deployed.ofKind('ArtifactGenerator').flatMap((generator) =>
     jsonListAt(generator.object, 'spec', 'artifacts').map((_, index) => ({
       generator,
       path: ['spec', 'artifacts', index],

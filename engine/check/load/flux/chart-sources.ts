@@ -8,7 +8,7 @@ import { jsonAtPath } from '../../../std/json-value.ts'
 import { invalidFluxSourceRule, type SourceUrlMistake } from '../../findings/gitops/invalid-flux-source.ts'
 import { createFinding } from '../../findings/rule.ts'
 import type { Assumption } from '../../model/objects/assumption.ts'
-import { kindOf, locationIn, titleOf } from '../../model/objects/identity.ts'
+import { kindOf, locationIn, nameOf, titleOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import type { RenderScope } from '../gitops/tool.ts'
 import type { FluxDiagnostics } from './data-objects.ts'
@@ -43,7 +43,8 @@ export function checkSourceUrl(scope: RenderScope, source: FluxAppliedManifest, 
   const type = sourceUrlMistake(source)
   if (!type) return true
   // A source with made-up values, or one that the cluster does not deploy as it is written, may really have another URL. It is still used.
-  const mayBePatched = source.hasMadeUpValues === true || !scope.deployedOfKind(kindOf(source)).includes(source)
+  const mayBePatched =
+    source.hasMadeUpValues === true || !scope.deployed.named(kindOf(source), nameOf(source) ?? '').includes(source)
   diagnostics.findings.push(
     createFinding(invalidFluxSourceRule, locationIn(source, ['spec', 'url']), { type, mayBePatched }),
   )

@@ -3,9 +3,8 @@
 import { jsonListAt } from '../../../std/json-value.ts'
 import type { Assumption } from '../../model/objects/assumption.ts'
 import { nameOf } from '../../model/objects/identity.ts'
-import type { Manifest } from '../../model/objects/manifest.ts'
 import { incrementalFilter } from '../gitops/incremental-scan.ts'
-import type { GitOpsObject, RenderScope } from '../gitops/tool.ts'
+import type { GitOpsObject, KnownObjects, RenderScope } from '../gitops/tool.ts'
 import { toolVersion } from '../gitops/tool-version.ts'
 
 const fluxReleasesAmong = incrementalFilter((release) => nameOf(release)?.includes('flux') === true)
@@ -13,12 +12,9 @@ const controllersAmong = incrementalFilter((deployment) =>
   /^(kustomize|helm)-controller$/.test(nameOf(deployment) ?? ''),
 )
 
-const deploymentsOfController = (objectsOfKind: RenderScope['deployedOfKind'], name: string): readonly Manifest[] =>
-  controllersAmong(objectsOfKind('Deployment')).filter((deployment) => nameOf(deployment) === name)
-
 /** The value of a flag in the controller's Deployment. A flag without a value gives `true`. */
-export function kustomizeControllerFlag({ deployedOfKind }: RenderScope, name: string): string | undefined {
-  const controller = deploymentsOfController(deployedOfKind, 'kustomize-controller').at(-1)
+export function kustomizeControllerFlag({ deployed }: RenderScope, name: string): string | undefined {
+  const controller = deployed.named('Deployment', 'kustomize-controller').at(-1)
   const args = jsonListAt(controller?.object, 'spec', 'template', 'spec', 'containers', 0, 'args').filter(
     (arg) => typeof arg === 'string',
   )
@@ -35,14 +31,14 @@ export function kustomizeControllerFlag({ deployedOfKind }: RenderScope, name: s
  * in the controller's arguments, in a patch of a FluxInstance, or in the values of a chart that installs Flux.
  */
 export function featureGateIn(
-  objectsOfKind: RenderScope['deployedOfKind'],
+  objectsOfKind: KnownObjects['ofKind'],
   controller: string,
   gate: string,
 ): boolean | undefined {
   const installers = [
     ...fluxReleasesAmong(objectsOfKind('HelmRelease')),
     ...objectsOfKind('FluxInstance'),
-    ...deploymentsOfController(objectsOfKind, controller),
+    ...controllersAmong(objectsOfKind('Deployment')).filter((deployment) => nameOf(deployment) === controller),
   ]
   const textAfterGate = installers.flatMap(({ object }) => JSON.stringify(object).split(`${gate}=`).slice(1)).at(-1)
   return textAfterGate === undefined ? undefined : /^(1|t|true)\b/i.test(textAfterGate)
@@ -50,11 +46,10 @@ export function featureGateIn(
 
 /** Until the controller has been rendered, what installs it is known only from the files. */
 export function fluxFeatureGate(scope: RenderScope, controller: string, gate: string): boolean | undefined {
-  const { deployedOfKind } = scope
-  const isInstalled = deploymentsOfController(deployedOfKind, controller).length > 0
+  const { deployed, declared } = scope
+  const isInstalled = deployed.named('Deployment', controller).length > 0
   return (
-    featureGateIn(deployedOfKind, controller, gate) ??
-    (isInstalled ? undefined : scope.declared.fluxFeatureGate(controller, gate))
+    deployed.fluxFeatureGate(controller, gate) ?? (isInstalled ? undefined : declared.fluxFeatureGate(controller, gate))
   )
 }
 

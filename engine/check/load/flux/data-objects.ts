@@ -61,16 +61,13 @@ export const isOptionalReference = ({ from, path }: FluxReference): boolean =>
   jsonAtPath(from.object, ...path, 'optional') === true
 
 /** The names of the Secrets that operators such as External Secrets create in the namespace of a reference to a Secret. */
-function secretsCreatedByOperators(
-  { deployedOfKind }: RenderScope,
-  { kind, namespace }: FluxReference,
-): readonly string[] {
+function secretsCreatedByOperators({ deployed }: RenderScope, { kind, namespace }: FluxReference): readonly string[] {
   if (kind !== 'Secret') return []
   const createdName = (writer: Manifest): string | undefined =>
     optionalTextAt(writer, 'spec', 'target', 'name') ??
     optionalTextAt(writer, 'spec', 'destination', 'name') ??
     nameOf(writer)
-  return SECRET_WRITERS.flatMap((writer) => deployedOfKind(writer.kind))
+  return SECRET_WRITERS.flatMap((writer) => deployed.ofKind(writer.kind))
     .filter((writer) => namespaceOf(writer) === namespace)
     .flatMap((writer) => createdName(writer) || [])
 }
@@ -78,8 +75,8 @@ function secretsCreatedByOperators(
 /** The name under which the object is deployed, if it is written with the referenced name and gets a prefix or a suffix. */
 function nameAfterBuild(scope: RenderScope, reference: FluxReference): string | undefined {
   const writtenAt = new Set(findDeclared(scope, reference).map(({ place }) => placeText(place)))
-  const renamed = scope
-    .deployedOfKind(reference.kind)
+  const renamed = scope.deployed
+    .ofKind(reference.kind)
     .filter((manifest) => namespaceOf(manifest) === reference.namespace && nameOf(manifest)?.includes(reference.name))
     .find(({ place }) => writtenAt.has(placeText(place)))
   return renamed && nameOf(renamed)
@@ -92,7 +89,7 @@ function evidenceOfMistake(scope: RenderScope, reference: FluxReference): FluxMi
   if (written.includes(name)) return undefined
   const hasHash = (manifest: Manifest): boolean =>
     namespaceOf(manifest) === namespace && withoutHashSuffix(nameOf(manifest) ?? '') === name
-  const generated = scope.deployedOfKind(kind).find(hasHash)
+  const generated = scope.deployed.ofKind(kind).find(hasHash)
   if (generated) return { type: 'hashed-name', name: nameOf(generated)! }
   const meant = nameAfterBuild(scope, reference) ?? similarDeployedName(scope, reference, written)
   if (meant) return { type: 'similar-name', name: meant }

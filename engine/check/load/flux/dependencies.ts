@@ -117,7 +117,7 @@ function missingDependencyFindings(scope: RenderScope, reference: FluxReference)
   const isMisspelt =
     isAppliedByBootstrap &&
     intended?.type === 'similar-name' &&
-    scope.incompletelyRendered.length === 0 &&
+    scope.deployed.incompletelyRendered().length === 0 &&
     findDeclared(scope, reference).length === 0
   // A dependency that is defined elsewhere in the input may reach the cluster another way.
   const isDefinedElsewhere = isClusterKnown && !intended && findDeclared(scope, reference).length > 0

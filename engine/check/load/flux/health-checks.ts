@@ -88,7 +88,7 @@ function healthCheckEntryFindings(applied: AppliedKustomization, reference: Flux
   if (isNamespaced && !optionalTextAt(kustomization, ...path, 'namespace'))
     return [blockedFinding(kustomization, location, { type: 'health-check-without-namespace', field, isCertain: true })]
 
-  const names = scope.deployedOfKind(kind).flatMap((manifest) => nameOf(manifest) ?? [])
+  const names = scope.deployed.ofKind(kind).flatMap((manifest) => nameOf(manifest) ?? [])
   const isDeployed = isNamespaced ? findDeployed(scope, reference) !== undefined : names.includes(name)
   // `flux bootstrap` creates the objects named flux-system, even if no file defines them.
   if (isDeployed || name === FLUX_SYSTEM || KINDS_FROM_CONTROLLERS.includes(kind)) return []

@@ -56,7 +56,7 @@ function namespaceCreatedByRelease(
   if (['default', 'kube-system', namespaceOf(helmRelease)].includes(name)) return undefined
   const declaresIt = (manifest: Manifest): boolean =>
     kindOf(manifest) === 'Namespace' && nameOf(manifest) === name && !('isCreatedNamespace' in manifest)
-  if ([...scope.deployedOfKind('Namespace'), ...rendered].some(declaresIt)) return undefined
+  if ([...scope.deployed.named('Namespace', name), ...rendered].some(declaresIt)) return undefined
   const object = { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { name } } }
   const namespace = lazyManifest(object, () => helmRelease.placeOf(['spec', 'targetNamespace']))
   return Object.assign(namespace, { isCreatedNamespace: true })
@@ -70,7 +70,7 @@ function helmOptionsOfRelease(helmRelease: GitOpsObject, scope: RenderScope): Re
     values: [],
     set: [],
     ...versionCapabilities(scope.context.config),
-    apiVersions: scope.apiVersions,
+    currentApiVersions: scope.deployed.apiVersions,
     place: helmRelease.placeOf(hasChartRef ? ['spec', 'chartRef'] : ['spec', 'chart', 'spec', 'chart']),
     // Flux accepts the deprecated `skipCRDs`, but does not read it.
     skipsCrds: optionalTextAt(helmRelease, 'spec', 'install', 'crds') === 'Skip',

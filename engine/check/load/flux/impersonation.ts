@@ -53,18 +53,21 @@ const writtenPolicyRules = (role: unknown): readonly PolicyRule[] =>
   })
 
 /** A role whose rules are not known is taken to allow everything. */
-function rulesGrantedBy({ deployedOfKind }: RenderScope, binding: Manifest): readonly PolicyRule[] {
+function rulesGrantedBy({ deployed }: RenderScope, binding: Manifest): readonly PolicyRule[] {
   const kind = jsonTextAt(binding.object, 'roleRef', 'kind')
   const name = jsonTextAt(binding.object, 'roleRef', 'name')
-  const role = deployedOfKind(kind).findLast(
-    (candidate) => nameOf(candidate) === name && (kind !== 'Role' || namespaceOf(candidate) === namespaceOf(binding)),
-  )
+  const role = deployed
+    .ofKind(kind)
+    .findLast(
+      (candidate) => nameOf(candidate) === name && (kind !== 'Role' || namespaceOf(candidate) === namespaceOf(binding)),
+    )
   if (role) return role.object.aggregationRule ? ALL_PERMISSIONS : writtenPolicyRules(role.object)
   const builtIn =
     kind === 'ClusterRole' && aggregatedRoles.find((candidate) => jsonTextAt(candidate, 'metadata', 'name') === name)
   if (!builtIn) return ALL_PERMISSIONS
   // A ClusterRole with a label such as `rbac.authorization.k8s.io/aggregate-to-edit` may add rules to a built-in role.
-  const additions = deployedOfKind('ClusterRole')
+  const additions = deployed
+    .ofKind('ClusterRole')
     .map(({ object }) => object)
     .filter((object) =>
       Object.keys(jsonMapAt(object, 'metadata', 'labels')).some((key) => key.includes('/aggregate-to-')),
@@ -101,7 +104,7 @@ export function impersonationFindings({ kustomization, manifests, cluster }: App
     name: `system:serviceaccount:${account.namespace}:${name}`,
     groups: ['system:authenticated', 'system:serviceaccounts', `system:serviceaccounts:${account.namespace}`],
   }
-  const grants = BINDING_KINDS.flatMap((kind) => scope.deployedOfKind(kind))
+  const grants = BINDING_KINDS.flatMap((kind) => scope.deployed.ofKind(kind))
     .filter((binding) => namesUser(binding, user))
     .map((binding) => ({ binding, rules: rulesGrantedBy(scope, binding) }))
 

@@ -1,5 +1,5 @@
 /**
- * Recognises Flux's objects, reads their fields, and resolves their references. A reference is looked up among the `deployedOfKind`
+ * Recognises Flux's objects, reads their fields, and resolves their references. A reference is looked up among the `deployed`
  * objects, which Flux applies to the same cluster, or among the `declared` ones, which are written anywhere in the checked files.
  */
 import { jsonAtPath, jsonListAt } from '../../../std/json-value.ts'
@@ -83,10 +83,10 @@ export const fluxObjectKey = (manifest: Manifest): string =>
   `${kindOf(manifest)} ${namespaceOf(manifest)}/${nameOf(manifest)}`
 
 export const findDeployed = (
-  { deployedOfKind }: RenderScope,
+  { deployed }: RenderScope,
   { kind, namespace, name }: FluxReference,
 ): Manifest | undefined =>
-  deployedOfKind(kind).findLast((manifest) => nameOf(manifest) === name && namespaceOf(manifest) === namespace)
+  deployed.named(kind, name).findLast((manifest) => nameOf(manifest) === name && namespaceOf(manifest) === namespace)
 
 /** Whether `cluster.assume` says that the object exists. */
 export const isAssumedByUser = ({ context }: RenderScope, object: ObjectName): boolean =>
@@ -126,11 +126,11 @@ export function guessDefinition(
 
 /** A deployed object with nearly the name of a missing one. */
 export function similarDeployedName(
-  { deployedOfKind }: RenderScope,
+  { deployed }: RenderScope,
   reference: FluxReference,
   moreNames: readonly string[] = [],
 ): string | undefined {
-  const others = deployedOfKind(reference.kind).filter((manifest) => manifest !== reference.from)
+  const others = deployed.ofKind(reference.kind).filter((manifest) => manifest !== reference.from)
   const names = others
     .filter((manifest) => namespaceOf(manifest) === reference.namespace)
     .map((manifest) => nameOf(manifest) ?? '')
@@ -142,12 +142,12 @@ export function similarDeployedName(
 
 /** The namespace of a deployed object that has the kind and the name of a missing one. */
 export function namespaceOfNamesake(
-  { deployedOfKind }: RenderScope,
+  { deployed }: RenderScope,
   { from, kind, name }: FluxReference,
 ): string | undefined {
-  const elsewhere = deployedOfKind(kind).findLast(
-    (manifest) => nameOf(manifest) === name && fluxObjectKey(manifest) !== fluxObjectKey(from),
-  )
+  const elsewhere = deployed
+    .named(kind, name)
+    .findLast((manifest) => nameOf(manifest) === name && fluxObjectKey(manifest) !== fluxObjectKey(from))
   return elsewhere && namespaceOf(elsewhere)
 }
 
@@ -165,9 +165,9 @@ export function intendedObjectOf(
 
 /**
  * True if every Kustomization and ResourceSet of the object's cluster was built completely.
- * Only then does the absence of an object from `scope.deployedOfKind` prove that the cluster lacks it.
+ * Only then does the absence of an object from `scope.deployed` prove that the cluster lacks it.
  */
 export const isClusterFullyRendered = (scope: RenderScope, manifest: Manifest): boolean =>
   isReachedFromClusterRoot(manifest) &&
-  !scope.incompletelyRendered.some(isKustomization) &&
-  !scope.incompletelyRendered.some(isResourceSet)
+  !scope.deployed.incompletelyRendered().some(isKustomization) &&
+  !scope.deployed.incompletelyRendered().some(isResourceSet)

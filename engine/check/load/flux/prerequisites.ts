@@ -95,7 +95,7 @@ const needsNamespace = (cluster: RenderedCluster, manifest: FluxAppliedManifest)
   mustBeCreated(namespaceOf(manifest)) && !manifest.hasMadeUpValues && isKnownAsNamespaced(cluster, manifest)
 
 const namespaceInventory = memoize((cluster: RenderedCluster) => {
-  const definitions = groupBy(cluster.scope.deployedOfKind('Namespace'), (namespace) => nameOf(namespace) ?? '')
+  const definitions = groupBy(cluster.scope.deployed.ofKind('Namespace'), (namespace) => nameOf(namespace) ?? '')
   const used = [...cluster.deployers.keys()].filter((manifest) => needsNamespace(cluster, manifest)).map(namespaceOf)
   return { definitions, missingCount: new Set(used.filter((name) => !definitions.has(name))).size }
 })

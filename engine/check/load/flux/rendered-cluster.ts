@@ -54,7 +54,7 @@ function indexCluster(rendered: readonly RenderedGitOpsObject[], scope: RenderSc
     for (const manifest of manifests) deployers.set(manifest, gitOpsObject)
   }
   const crds = groupBy(
-    scope.deployedOfKind('CustomResourceDefinition'),
+    scope.deployed.ofKind('CustomResourceDefinition'),
     ({ object: { spec } }) => `${jsonTextAt(spec, 'group')}/${jsonTextAt(spec, 'names', 'kind')}`,
   )
   return {
@@ -62,7 +62,7 @@ function indexCluster(rendered: readonly RenderedGitOpsObject[], scope: RenderSc
     manifestsByDeployer,
     deployers,
     crdsOf: (resource) => crds.get(`${groupOf(resource)}/${kindOf(resource)}`) ?? [],
-    isComplete: scope.incompletelyRendered.length === 0,
+    isComplete: scope.deployed.incompletelyRendered().length === 0,
     hasOperators: [...deployers.keys()].some((manifest) => !builtInKindOf(manifest) && !isOfFluxApi(manifest)),
     hasUnknownValues: rendered.some(({ applications }) =>
       applications.some(({ hasUnknownValues }) => hasUnknownValues),
@@ -75,7 +75,7 @@ export const renderedClusterOf: typeof indexCluster = memoizeWithDependency(inde
 
 /** An object with a made-up value may really have another name. */
 export const hasMadeUpObjects = ({ scope }: RenderedCluster, kind: string): boolean =>
-  scope.deployedOfKind(kind).some((manifest: FluxAppliedManifest) => manifest.hasMadeUpValues)
+  scope.deployed.ofKind(kind).some((manifest: FluxAppliedManifest) => manifest.hasMadeUpValues)
 
 /** Nothing suggests that the cluster has other objects of the kind than the rendered ones. */
 export const knowsAllOfKind = (cluster: RenderedCluster, kind: string): boolean =>

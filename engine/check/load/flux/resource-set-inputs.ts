@@ -58,8 +58,8 @@ const writtenSelector = (selector: JsonValue | undefined): LabelSelector => ({
 /** The last deployed definition of each provider that an entry of `inputsFrom` names or selects. */
 function selectedProviders(scope: RenderScope, { from, path, name }: FluxReference): readonly Manifest[] {
   const selector = jsonAtPath(from.object, ...path, 'selector')
-  const inNamespace = scope
-    .deployedOfKind(PROVIDER_KIND)
+  const inNamespace = scope.deployed
+    .ofKind(PROVIDER_KIND)
     .filter((provider) => namespaceOf(provider) === namespaceOf(from))
   const providers = [...new Map(inNamespace.map((provider) => [nameOf(provider), provider])).values()]
   if (name || !selector) return providers.filter((provider) => nameOf(provider) === name)

@@ -120,7 +120,7 @@ export function missingSource(scope: RenderScope, reference: FluxReference): Fin
     isReachedFromClusterRoot(from) && name !== FLUX_SYSTEM ? intendedSourceOf(scope, reference) : undefined
   // If the repository deploys other sources of the kind, it should deploy this one. A GitRepository is often created by the bootstrap.
   const isKnownAbsent =
-    isClusterFullyRendered(scope, from) && kind !== 'GitRepository' && scope.deployedOfKind(kind).length > 0
+    isClusterFullyRendered(scope, from) && kind !== 'GitRepository' && scope.deployed.ofKind(kind).length > 0
   const verdict = judgeAbsence({ hasNearMiss: intended !== undefined, isKnownAbsent, mayBeCreated: false })
   if (verdict === 'assumption' || isAssumedByUser(scope, reference))
     return notFollowed(from, path, { type: 'source-not-in-input', source: target })
@@ -182,9 +182,9 @@ const useOf = memoize((fluxObject: Manifest): { readonly source: string; readonl
 }, LIST_GENERATION)
 
 /** Every path that the cluster's objects use in a source. */
-function pathsUsedInSource({ deployedOfKind }: RenderScope, reference: FluxReference): readonly string[] {
+function pathsUsedInSource({ deployed }: RenderScope, reference: FluxReference): readonly string[] {
   const wanted = referencedTitle(reference)
-  const uses = [...deployedOfKind('Kustomization'), ...deployedOfKind('HelmRelease')].map(useOf)
+  const uses = [...deployed.ofKind('Kustomization'), ...deployed.ofKind('HelmRelease')].map(useOf)
   const paths = new Set(uses.filter(({ source }) => source === wanted).map(({ path }) => path))
   return [...paths].flatMap((path) => (path === undefined || path.includes('${') ? [] : path))
 }

@@ -4,10 +4,10 @@ import { type Config, DEFAULT_CONFIG } from '../../model/applications/config.ts'
 import type { DeliveryStep } from '../../model/applications/delivery.ts'
 import type { Guess } from '../../model/applications/guess.ts'
 import { type FileTree, memoryFiles } from '../../model/files/file-tree.ts'
-import { kindOf, nameOf } from '../../model/objects/identity.ts'
+import { nameOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
 import { loadSources } from '../discovery/discover.ts'
-import { declaredObjectsOf } from '../entry-points/declared.ts'
+import { declaredObjectsOf, newGrowingCluster } from '../entry-points/known-objects.ts'
 import type { SourceOptions } from '../files/discovery-context.ts'
 import { readManifests } from '../files/read-manifests.ts'
 import { mapping, yaml } from '../fixtures.ts'
@@ -101,17 +101,17 @@ interface ScopeContents {
 /** What a GitOps tool knows while it renders, without loading a repository. `guesses` collects those that it records. */
 export function renderScope(contents: ScopeContents = {}): RenderScope & { readonly guesses: readonly Guess[] } {
   const { files = memoryFiles({}, '/repo'), config, incompletelyRendered = [] } = contents
-  const deployed = readManifests(contents.deployed ?? '', 'deployed.yaml').manifests
+  const cluster = newGrowingCluster()
+  cluster.add(readManifests(contents.deployed ?? '', 'deployed.yaml').manifests)
+  for (const gitOpsObject of incompletelyRendered) cluster.markIncomplete(gitOpsObject)
   const sources = Object.entries(contents.declared ?? {}).map(([file, text]) => readManifests(text, file))
   const guesses: Guess[] = []
   const context = { files, config: { ...DEFAULT_CONFIG, ...config }, existing: [] }
   return {
     context: context as unknown as RenderScope['context'],
     root: '.',
-    deployedOfKind: (kind) => deployed.filter((manifest) => kindOf(manifest) === kind),
-    declared: declaredObjectsOf(sources as unknown as Parameters<typeof declaredObjectsOf>[0]),
-    incompletelyRendered,
-    apiVersions: [],
+    deployed: cluster.deployed,
+    declared: declaredObjectsOf(sources),
     addGuess: (guess) => void guesses.push(guess),
     guesses,
   }

@@ -11,7 +11,7 @@ import { isFolder } from '../../model/files/file-tree.ts'
 import { baseName, clean, join } from '../../model/files/paths.ts'
 import type { Finding, Place } from '../../model/findings/finding.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
-import type { RenderScope } from './tool.ts'
+import type { KnownObjects, RenderScope } from './tool.ts'
 
 /** `github.com/acme/deploy` for every spelling of that repository's URL. */
 export const repositoryKey = (url: string): string =>
@@ -37,6 +37,12 @@ const repositoriesOf = memoize(({ object }: Manifest): readonly string[] => {
   return urls.filter((url) => typeof url === 'string').map(repositoryKey)
 })
 
+/** Whether one of the objects names the repository that has this `repositoryKey`. */
+export const namesRepositoryAmong = (objectsOfKind: KnownObjects['ofKind'], key: string): boolean =>
+  ['GitRepository', 'Application', 'ApplicationSet'].some((kind) =>
+    objectsOfKind(kind).some((manifest) => repositoriesOf(manifest).includes(key)),
+  )
+
 /**
  * If the input calls this repository by a remote of the clone, a git URL with another name is another repository. A mirror or a fork keeps
  * the name, and an OCI artifact of any name may be built from this repository.
@@ -48,9 +54,7 @@ function isOtherRepository(scope: RenderScope, url: string): boolean {
     return false
   // A URL with a placeholder, such as https://github.com/${ORG}/${REPO}, may still be the remote.
   if (/[${<]/.test(url)) return false
-  return ['GitRepository', 'Application', 'ApplicationSet']
-    .flatMap((kind) => [...scope.deployedOfKind(kind), ...scope.declared.ofKind(kind)])
-    .some((manifest) => repositoriesOf(manifest).some((key) => remotes.includes(key)))
+  return remotes.some((key) => scope.deployed.namesRepository(key) || scope.declared.namesRepository(key))
 }
 
 /** Whether the URL names this repository, according to the remotes of the clone and the Config. Undefined if neither decides it. */

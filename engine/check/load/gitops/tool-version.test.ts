@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { declaredObjectsOf } from '../entry-points/declared.ts'
+import { declaredObjectsOf } from '../entry-points/known-objects.ts'
 import { toolVersion } from './tool-version.ts'
 
 function versionWith(tool, objects, { gitops, remoteReferences } = {}) {
   const declared = declaredObjectsOf([{ manifests: objects.map((object) => ({ object })) }])
-  const scope = { deployedOfKind: () => [], declared, context: { config: { gitops }, remoteReferences } }
+  const scope = { deployed: declaredObjectsOf([]), declared, context: { config: { gitops }, remoteReferences } }
   return toolVersion(scope, tool, {})
 }
 

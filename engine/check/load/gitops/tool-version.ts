@@ -9,7 +9,7 @@ import {
   KNOWN_GITOPS_TOOLS,
   type MinorVersion,
 } from '../../model/versions/gitops-version.ts'
-import { installedVersions, referencedVersions } from './installed-version.ts'
+import { referencedVersions } from './installed-version.ts'
 import type { GitOpsObject, RenderScope } from './tool.ts'
 
 export interface ToolVersion {
@@ -36,7 +36,7 @@ export function newestVersionAssumption(tool: GitOpsToolName, place: Place): Ass
 export function toolVersion(scope: RenderScope, tool: GitOpsToolName, gitOpsObject: GitOpsObject): ToolVersion {
   const { config, remoteReferences = [] } = scope.context
   const signs = [
-    installedVersions(tool, scope.deployedOfKind),
+    scope.deployed.versionsOf(tool),
     scope.declared.versionsOf(tool),
     referencedVersions(tool, remoteReferences),
   ]

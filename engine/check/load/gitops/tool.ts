@@ -21,15 +21,30 @@ import type { DiscoveryContext } from '../files/discovery-context.ts'
 export type GitOpsObject = Manifest
 
 /**
- * The objects anywhere in the input, as they are written. They may belong to other clusters. The cached render of an entry point depends
- * on each answer, so a narrow question keeps an edit in one environment from invalidating the others.
+ * Questions about a set of objects. The store of queries reuses a render while each question that it asked has the same answer, so ask the
+ * narrowest one. A render that lists all Deployments to find the version of Flux would be repeated after every new image tag.
  */
-export interface DeclaredObjects {
+export interface KnownObjects {
   readonly ofKind: (kind: string) => readonly Manifest[]
   readonly named: (kind: string, name: string) => readonly Manifest[]
   readonly configMapsWithKey: (key: string) => readonly Manifest[]
   readonly versionsOf: (tool: GitOpsToolName) => readonly MinorVersion[]
   readonly fluxFeatureGate: (controller: string, gate: string) => boolean | undefined
+  /** The Secrets that register a cluster or a repository with Argo CD. */
+  readonly argoSecrets: () => readonly Manifest[]
+  /** The Applications and HelmReleases that may install Argo CD. */
+  readonly argoInstallers: () => readonly Manifest[]
+  /** Whether an Application has `CreateNamespace=true` for the namespace. */
+  readonly argoCreatesNamespace: (name: string) => boolean
+  /** Whether a GitRepository, an Application or an ApplicationSet names the repository, which is given as its `repositoryKey`. */
+  readonly namesRepository: (key: string) => boolean
+}
+
+export interface DeployedObjects extends KnownObjects {
+  /** The custom APIs of the cluster, for Helm's `.Capabilities`: `cert-manager.io/v1`, `cert-manager.io/v1/Issuer`. */
+  readonly apiVersions: () => readonly string[]
+  /** The GitOps objects whose rendering failed or was incomplete, so that the other answers may lack some of their objects. */
+  readonly incompletelyRendered: () => readonly GitOpsObject[]
 }
 
 /** What is known while the GitOps objects of one entry point are rendered. */
@@ -38,13 +53,10 @@ export interface RenderScope {
   readonly context: DiscoveryContext
   /** The root of the checked repository, to which the paths of local sources are relative. */
   readonly root: string
-  /** The objects of a kind that the entry point has deployed so far, including those of `cluster.existing`. */
-  readonly deployedOfKind: (kind: string) => readonly Manifest[]
-  readonly declared: DeclaredObjects
-  /** The GitOps objects whose rendering failed or was incomplete, so that `deployedOfKind` may lack some of their objects. */
-  readonly incompletelyRendered: readonly GitOpsObject[]
-  /** The custom APIs of the cluster, for Helm's `.Capabilities`: `cert-manager.io/v1`, `cert-manager.io/v1/Issuer`. */
-  readonly apiVersions: readonly string[]
+  /** What the entry point has deployed so far, including the objects of `cluster.existing`. */
+  readonly deployed: DeployedObjects
+  /** The objects anywhere in the input, as they are written. They may belong to other clusters. */
+  readonly declared: KnownObjects
   /** Records a guess for the applications of the GitOps object that is being rendered. */
   readonly addGuess: (guess: Guess) => void
 }

@@ -28,14 +28,14 @@ import { cachedChart, type ParsedChart, type ReadChart } from '../charts/chart-c
 import { textsOf } from '../charts/chart-files.ts'
 import { newRenderState } from '../charts/helm-environment.ts'
 import { type ChartOrigin, helmErrorFinding } from '../charts/helm-findings.ts'
-import { filesOfRelease } from '../charts/other-values-files.ts'
 import { parseHelmError } from '../charts/parse-helm-error.ts'
+import { filesOfRelease, withApiVersionsFor } from '../charts/release-inputs.ts'
 import { locateValues } from '../charts/value-positions.ts'
 import { startOf } from '../files/positions.ts'
 import { unlessRefused } from '../files/refused-paths.ts'
 import { withLocalPlaces } from '../files/remote-parts.ts'
 import { withYamlFix } from '../files/yaml-fix.ts'
-import { deferredChart } from '../outline/deferrable.ts'
+import { deferredChart, putOff } from '../outline/deferrable.ts'
 import { maskHelmError, maskTemplate } from '../secrets/tool-errors.ts'
 import { chartReads } from '../unused-values/chart-reads.ts'
 import { ignoredUserValueFindings } from '../unused-values/forgotten-values.ts'
@@ -207,7 +207,7 @@ function unlessEncrypted(files: FileTree, chart: string, chartFilePath: string, 
  * Reads a chart, merges its values and renders it. It returns the manifests with a report on the values, or a finding with Helm's error, or
  * an empty result if the render is put off.
  */
-function readAndRender(files: FileTree, path: string, chartFilePath: string, release: Release): LoadedChart {
+function readAndRender(files: FileTree, path: string, chartFilePath: string, requested: Release): LoadedChart {
   // Any step may throw. These variables hold what is known by then, which locates and masks the error.
   let source: ChartOrigin = {
     path,
@@ -216,24 +216,21 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
     chartFilePath,
     locatedValues: () => [],
     maskTemplate,
-    place: release.place,
-    kubeVersion: release.kubeVersion,
+    place: requested.place,
+    kubeVersion: requested.kubeVersion,
   }
   let chart: Chart | undefined
   let input: ChartInput | undefined
   const loaded = catchTemplateOrLimitError(() => {
     const read = cachedChart(files, path)
     source = { ...source, files: read.files }
-    const layers = readLayers(files, release)
-    const values = mergedValues(files, layers, release.set)
+    const layers = readLayers(files, requested)
+    const values = mergedValues(files, layers, requested.set)
+    const release = withApiVersionsFor(read, values, requested)
     const renderLater = (parsed: ParsedChart): SourceLoadResult =>
       renderWithDependencies(files, source, parsed, values, release, newRenderState(FIRST_REVISION))
-    // With `--base`, the render may be put off until it is known that the change affects it. It then gives no objects and no findings.
-    const deferred = files.deferred && deferredChart(read, values, release, renderLater)
-    if (deferred) {
-      files.deferred?.push(deferred)
-      return failedLoad([])
-    }
+    // With `--base`, the render may be put off until it is known that the change affects it.
+    if (files.deferral) return putOff(files.deferral, deferredChart(read, values, release, renderLater))
     chart = read.parsed().chart
     const defaults = chart.values
     const file = read.files.get('values.yaml')
@@ -261,7 +258,7 @@ function readAndRender(files: FileTree, path: string, chartFilePath: string, rel
   ).length
   const failureOf = (message: string): SourceLoadResult => {
     const error = parseHelmError(message)
-    const finding = helmErrorFinding(source, chart, hasValuesIn(release), error)
+    const finding = helmErrorFinding(source, chart, hasValuesIn(requested), error)
     // An error with a position is in a template, whose source is not YAML.
     return failedLoad([error.isYamlError && !error.position ? withYamlFix(files, finding) : finding])
   }

@@ -18,7 +18,7 @@ import { unlessRefused } from '../files/refused-paths.ts'
 import { withLocalPlaces } from '../files/remote-parts.ts'
 import { kustomizationFile } from '../files/source-folders.ts'
 import { decodeText } from '../files/text.ts'
-import { deferredKustomization } from '../outline/deferrable.ts'
+import { deferredKustomization, putOff } from '../outline/deferrable.ts'
 import { secretsOfKustomization } from '../secrets/kustomize-input.ts'
 import { maskKustomizeError } from '../secrets/tool-errors.ts'
 import { buildWithDummyFiles, isIgnoredGeneratorFile } from './ignored-files.ts'
@@ -48,12 +48,8 @@ export function loadKustomization(
   references: readonly KustomizationReference[],
   options: KustomizationOptions = {},
 ): SourceLoadResult {
-  // With `--base`, the build may be put off until it is known that the change affects it. It then gives no objects and no findings.
-  const deferred = files.deferred && deferredKustomization(files, root, references)
-  if (deferred) {
-    files.deferred?.push(deferred)
-    return failedLoad([])
-  }
+  // With `--base`, the build may be put off until it is known that the change affects it.
+  if (files.deferral) return putOff(files.deferral, deferredKustomization(files, root, references))
   const absent = references.filter(({ state }) => state !== 'present' && state !== 'fetched')
   const file = kustomizationFile(files, root) ?? root
   const build = (tree: FileTree): SourceLoadResult =>

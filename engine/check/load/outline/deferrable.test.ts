@@ -10,10 +10,15 @@ import { loadKustomization } from '../kustomize/kustomize.ts'
 import { mayWriteSecret } from './deferred-secrets.ts'
 import { keysIn, mayPassValues } from './passed-values.ts'
 
+const newDeferral = () => ({ deferred: [], isRefused: false })
+
 function deferredBuild(kustomization, resource = yaml('ConfigMap a'), more = {}) {
-  const files = { ...tree({ 'web/kustomization.yaml': kustomization, 'web/a.yaml': resource, ...more }), deferred: [] }
+  const files = {
+    ...tree({ 'web/kustomization.yaml': kustomization, 'web/a.yaml': resource, ...more }),
+    deferral: newDeferral(),
+  }
   const { manifests } = loadKustomization(files, 'web', referenceFinder(files)('web'))
-  return { deferred: files.deferred, manifests }
+  return { deferred: files.deferral.deferred, manifests }
 }
 const LISTS_A = 'resources: [a.yaml]'
 
@@ -36,7 +41,7 @@ test.each([
   ['values for a chart', LISTS_A, yaml('HelmChart a', 'spec: {valuesContent: a}'), {}],
   ['a plugin', 'generators: [a.yaml]', undefined, {}],
   ['two kustomization files', LISTS_A, undefined, { 'web/kustomization.yml': LISTS_A }],
-])('a kustomization with %s is built', (_, kustomization, resource, more) =>
+])('a kustomization with %s is not deferred', (_, kustomization, resource, more) =>
   expect(deferredBuild(kustomization, resource, more).deferred).toEqual([]),
 )
 
@@ -44,13 +49,13 @@ test('a resource may have a key that would name a plugin in a kustomization', ()
   expect(deferredBuild(LISTS_A, yaml('Pipeline a', 'generators: [a]')).deferred).toHaveLength(1))
 
 function deferredRelease(template, more = {}, values = {}) {
-  const files = { ...tree(webRepository('', template, more)), deferred: [] }
+  const files = { ...tree(webRepository('', template, more)), deferral: newDeferral() }
   loadChart(files, 'web', {
     values: [],
     set: [],
     layers: [{ values, placeOf: () => ({ file: 'prod.yaml', line: 1, column: 1 }) }],
   })
-  return files.deferred[0]
+  return files.deferral.deferred[0]
 }
 const SECRET = yaml('Secret password', 'stringData: {a: b}')
 const APPLICATION = yaml('Application.argoproj.io a')

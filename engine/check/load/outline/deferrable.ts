@@ -6,16 +6,16 @@
  * A deferred source keeps two things in place of its objects. `texts` are searched for objects that it may define (`outlines.ts`).
  * `inputs` are compared between the two revisions, to tell whether it has changed.
  */
-import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
+import type { ValueMap } from '../../../lang/go-template/values.ts'
 import { memoize } from '../../../std/cache.ts'
-import { stringifyJson } from '../../../std/int64.ts'
+import { failedLoad, type SourceLoadResult } from '../../model/applications/application.ts'
 import type { Release } from '../../model/applications/helm-release.ts'
 import { type FileTree, isFile } from '../../model/files/file-tree.ts'
-import type { DeferredSource } from '../../model/files/outline.ts'
+import type { Deferral, DeferredSource } from '../../model/files/outline.ts'
 import { join } from '../../model/files/paths.ts'
 import type { ReadChart } from '../charts/chart-cache.ts'
 import type { ChartFiles } from '../charts/chart-files.ts'
-import { filesOfRelease } from '../charts/other-values-files.ts'
+import { filesOfRelease, textOfValues } from '../charts/release-inputs.ts'
 import { type KustomizationReference, mayHaveUnlistedReferences } from '../files/kustomize-references.ts'
 import { KUSTOMIZATION_FILES } from '../files/source-folders.ts'
 import { fileText } from '../files/text.ts'
@@ -75,7 +75,7 @@ const keysOfChart = memoize(({ texts }: DeferredSource) => keysIn(texts))
  * `kind: "Secret"` at the start of a line.
  */
 const searchableTextOf = (values: ValueMap): string =>
-  stringifyJson(toJson(values))
+  textOfValues(values)
     .replace(/\\[nrt]/g, '\n')
     .replaceAll('\\"', '"')
 
@@ -100,4 +100,11 @@ export function deferredChart(
     inputs: [ofFiles.inputs, values, settings],
     renderSecrets: () => renderSecrets(read, values, render),
   }
+}
+
+/** Notes that a source is put off, or that it cannot be (`undefined`). Either way, it gives no objects and no findings. */
+export function putOff(deferral: Deferral, source: DeferredSource | undefined): SourceLoadResult {
+  if (source) deferral.deferred.push(source)
+  else deferral.isRefused = true
+  return failedLoad([])
 }

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { tree } from '../fixtures.ts'
+import { putOff } from './deferrable.ts'
 import { mayDefine, mentions, outlinesOf } from './outlines.ts'
-import { withDeferral } from './units.ts'
+import { outlineOf } from './units.ts'
 
-const outlineOf = (...sources) => ({ unit: 'web', deferred: sources.map((texts) => ({ texts })) })
+const outlineWith = (...sources) => ({ unit: 'web', deferred: sources.map((texts) => ({ texts })) })
 
 test.each([
   [[['kind: Secret', 'name: db']], 'Secret', 'db', true],
@@ -14,25 +15,25 @@ test.each([
   [[['configMapGenerator: [{name: db}]\nnamePrefix: tenant-']], 'ConfigMap', 'shop-db', false],
   [[['kind: Namespace\nnamePrefix: tenant-']], 'Namespace', 'tenant-db', false],
 ])('the sources %j may define the %s %s: %s', (sources, kind, word, expected) =>
-  expect(mayDefine(outlineOf(...sources), { kind, word })).toBe(expected),
+  expect(mayDefine(outlineWith(...sources), { kind, word })).toBe(expected),
 )
 
 test('an outline mentions the words of all its sources', () =>
-  expect(['db', 'cache'].map((word) => mentions(outlineOf(['web'], ['name: db']), word))).toEqual([true, false]))
+  expect(['db', 'cache'].map((word) => mentions(outlineWith(['web'], ['name: db']), word))).toEqual([true, false]))
 
 test('the applications of a unit share one outline', () => {
-  const outline = outlineOf([''])
+  const outline = outlineWith([''])
   expect(outlinesOf([{ outline }, {}, { outline }])).toEqual([outline])
 })
 
 test.each([
-  [true, 1, true],
-  [true, 0, false],
-  [false, 1, false],
-])('a unit that is outlined (%s) and can defer %i sources has an outline: %s', (isOutline, count, expected) => {
+  ['one that can be deferred', [{ texts: [] }], true],
+  ['none', [], false],
+  ['one that must be rendered beside one that can be deferred', [{ texts: [] }, undefined], false],
+])('whether a unit has an outline if its sources are %s', (_, sources, expected) => {
   const render = ({ files }) => {
-    files.deferred?.push(...Array(count).fill({ texts: [] }))
+    for (const source of sources) putOff(files.deferral, source)
     return {}
   }
-  expect('outline' in withDeferral({ files: tree() }, { unit: 'web', isOutline }, render)).toBe(expected)
+  expect(outlineOf({ files: tree() }, 'web', render) !== undefined).toBe(expected)
 })

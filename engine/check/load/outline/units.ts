@@ -1,5 +1,5 @@
 /** Loads a unit in full or as an outline. See `model/files/outline.ts`. */
-import type { DeferredSource, Outline } from '../../model/files/outline.ts'
+import type { Deferral, Outline } from '../../model/files/outline.ts'
 import type { QueryInputs } from '../../model/files/query-store.ts'
 import type { DiscoveryContext } from '../files/discovery-context.ts'
 import { load, loadQuery } from '../files/load-query.ts'
@@ -11,7 +11,7 @@ export const withoutOutlines = (context: DiscoveryContext): DiscoveryContext => 
 
 export const withOnlyOutlines = (context: DiscoveryContext): DiscoveryContext => ({
   ...context,
-  options: { ...context.options, outlining: { renderedUnits: new Set() } },
+  options: { ...context.options, outlining: { defersSources: true, renderedUnits: new Set() } },
 })
 
 export interface UnitKey {
@@ -24,16 +24,16 @@ export interface LoadedUnit {
   readonly outline?: Outline
 }
 
-/** Lets `render` defer sources if the unit is outlined. If it defers none, its result is complete and has no outline. */
-export function withDeferral<Loaded extends object>(
+/** Lets `render` put off all its charts and kustomizations. Undefined if it has none, or if one of them must be rendered. */
+export function outlineOf<Loaded extends object>(
   context: DiscoveryContext,
-  { unit, isOutline }: UnitKey,
+  unit: string,
   render: (context: DiscoveryContext) => Loaded,
-): Loaded & LoadedUnit {
-  if (!isOutline) return render(context)
-  const deferred: DeferredSource[] = []
-  const loaded = render({ ...context, files: { ...context.files, deferred } })
-  return deferred.length > 0 ? { ...loaded, outline: { unit, deferred } } : loaded
+): (Loaded & Required<LoadedUnit>) | undefined {
+  const deferral: Deferral = { deferred: [], isRefused: false }
+  const loaded = render({ ...context, files: { ...context.files, deferral } })
+  const { deferred, isRefused } = deferral
+  return isRefused || deferred.length === 0 ? undefined : { ...loaded, outline: { unit, deferred } }
 }
 
 /** Returns a function that loads a unit with the query `name`. `names` identify the unit within its source of the Config. */
@@ -46,7 +46,7 @@ export function unitLoader<Key extends object, Loaded extends LoadedUnit, Others
   return (context, names, key, others) => {
     const unit = JSON.stringify([...names, context.source])
     const { outlining } = context.options
-    const isOutline = outlining !== undefined && !outlining.renderedUnits.has(unit)
+    const isOutline = outlining?.defersSources === true && !outlining.renderedUnits.has(unit)
     return load(context, query, { ...key, unit, isOutline }, others)
   }
 }

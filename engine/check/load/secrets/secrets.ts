@@ -14,7 +14,7 @@ import { unique } from '../../../std/lists.ts'
 import { substringTest } from '../../../std/substring-test.ts'
 import { builtInKindOf, kindOf } from '../../model/objects/identity.ts'
 import type { Manifest } from '../../model/objects/manifest.ts'
-import { isShortWord, MASK, type ReleaseOrigin, type Secrets } from '../../model/objects/secrets.ts'
+import { isShortWord, MASK, type PublicWords, type ReleaseOrigin, type Secrets } from '../../model/objects/secrets.ts'
 import {
   allValuesOf,
   defaultKeysOf,
@@ -38,6 +38,8 @@ import { entryOfScalar, isKeyWithValue, type SecretEntry, secretDataIn } from '.
 export interface SecretOrigins {
   readonly manifests: readonly Manifest[]
   readonly releases?: () => readonly ReleaseOrigin[]
+  /** Those of the releases without secrets that are not among `releases`. */
+  readonly publicWords?: readonly PublicWords[]
   /** Data of Secrets that is in none of the manifests, such as the files of a Check's steps. */
   readonly entries?: () => readonly SecretEntry[]
   /** See `publicHostsOf`. */
@@ -102,9 +104,13 @@ const keysOfData = (manifests: readonly Manifest[], kind: string): readonly stri
     .flatMap((data) => Object.keys(data).filter((key) => isKeyWithValue(key, data[key])))
 
 /** Returns a test of whether a word is the name of a key of a ConfigMap or a chart. */
-function keyWordTest({ manifests, releases }: SecretOrigins): (text: string) => boolean {
+function keyWordTest({ manifests, releases, publicWords = [] }: SecretOrigins): (text: string) => boolean {
   const charts = (): readonly Chart[] => unique((releases?.() ?? []).map(({ chart }) => chart))
-  const keys = lazy(() => new Set([...keysOfData(manifests, 'ConfigMap'), ...charts().flatMap(defaultKeysOf)]))
+  const keysOfCharts = (): readonly string[] => [
+    ...charts().flatMap(defaultKeysOf),
+    ...publicWords.flatMap(({ keys }) => keys),
+  ]
+  const keys = lazy(() => new Set([...keysOfData(manifests, 'ConfigMap'), ...keysOfCharts()]))
   return (text) => /^[a-z]+$/i.test(text) && keys().has(text)
 }
 
@@ -189,16 +195,27 @@ function destinationsOfRelease(release: ReleaseOrigin): ValueDestinations {
   return destinationsOf(release, manifests && dataOfSecrets(manifests).length > 0)
 }
 
-function publicValuesOf(releases: readonly ReleaseOrigin[]): ReadonlySet<string> {
-  const destinations = releases.map(destinationsOfRelease)
+function publicValuesOf({ releases, publicWords = [] }: SecretOrigins): ReadonlySet<string> {
+  const destinations = (releases?.() ?? []).map(destinationsOfRelease)
   const secret = new Set(destinations.flatMap((ofRelease) => ofRelease.secret).map(({ text }) => text))
-  return new Set(destinations.flatMap((ofRelease) => ofRelease.public).filter((text) => !secret.has(text)))
+  const used = [
+    ...destinations.flatMap((ofRelease) => ofRelease.public),
+    ...publicWords.flatMap(({ values }) => values),
+  ]
+  return new Set(used.filter((text) => !secret.has(text)))
+}
+
+/** Undefined if a value of the release may be secret. */
+export function publicWordsOf(release: ReleaseOrigin): PublicWords | undefined {
+  const destinations = destinationsOfRelease(release)
+  if (destinations.secret.length > 0 || secretValuesOf(release).length > 0) return undefined
+  return { keys: unique(defaultKeysOf(release.chart)), values: unique(destinations.public) }
 }
 
 /** Nothing is computed until a text is masked. The secrets of `others` are masked too. */
 export function secretsOf(origins: SecretOrigins, others?: Secrets): Secrets {
   const masker = lazy(() => maskerOf(origins))
-  const publicValues = lazy(() => publicValuesOf(origins.releases?.() ?? []))
+  const publicValues = lazy(() => publicValuesOf(origins))
   const valuesSources = lazy(
     () => new Set(origins.manifests.flatMap(({ object }) => valuesSourcesOf(object)).map(withoutHashSuffix)),
   )

@@ -5,18 +5,18 @@
  * has not been fetched.
  *
  * An unread key of one release is compared with what every release is given at the same path:
- * - `given` is the value that one values file or flag sets there. Its `mayBeRead` is false if the chart is known not to read it.
+ * - `given` holds the values of one file or flag, and the keys among them that the chart is known not to read.
  * - `origin` is the line or flag that sets a value. Releases that share a values file have the same origin for a key.
  * - `mayBeCommon` marks an unread key that a deployer sets, and that does not look like a misspelling.
  * - An undefined `origin` or `value` of an unread key is a wildcard: it matches any origin or value.
  */
 
-import { type JsonValue, jsonEquals } from '../../../std/json-value.ts'
+import { type JsonValue, jsonAtPath, jsonEquals } from '../../../std/json-value.ts'
 import type { Application } from '../../model/applications/application.ts'
-import type { GivenValue, UnreadValue, ValuesReport } from '../../model/applications/helm-release.ts'
+import type { GivenValues, UnreadValue, ValuesReport } from '../../model/applications/helm-release.ts'
 import type { Place } from '../../model/findings/finding.ts'
 import { findingKey } from '../../model/findings/finding-level.ts'
-import type { FieldPath } from '../../model/objects/identity.ts'
+import { type FieldPath, hasPathPrefix } from '../../model/objects/identity.ts'
 
 /** A key in the user's Helm values that the chart does not read. */
 interface UnreadKey {
@@ -30,7 +30,7 @@ interface UnreadKey {
 /** The report of an application that has several charts. */
 export const joinedReports = (reports: readonly ValuesReport[]): ValuesReport => ({
   unread: reports.flatMap(({ unread }) => unread),
-  givenAt: (path) => reports.flatMap(({ givenAt }) => givenAt(path)),
+  given: reports.flatMap(({ given }) => given),
 })
 
 const isInTemplate = ({ file }: Place): boolean => /(^|\/)templates\//.test(file)
@@ -50,23 +50,23 @@ function unreadKeyOf({ release, deployedBy }: Application, unread: UnreadValue):
 const isCommonWith = (key: UnreadKey, chartName: string): boolean => key.mayBeCommon && chartName !== key.chartName
 
 /** Example: both releases get the key from line 12 of `common.yaml`. The same key on a line of another file does not count. */
-const hasSameOrigin = (key: UnreadKey, given: Pick<GivenValue, 'origin'>): boolean =>
-  key.origin === undefined || given.origin() === key.origin
+const hasSameOrigin = (key: UnreadKey, given: GivenValues): boolean =>
+  key.origin === undefined || given.originOf(key.path) === key.origin
 
-/** Whether what a release of the chart `chartName` is given justifies the unread key. The caller compares the values. */
-function isUseOf(key: UnreadKey, chartName: string, given: Omit<GivenValue, 'value'>): boolean {
-  // Example of `mayBeRead`: `web` ignores `auth.enabled` in a shared file, but a template of `redis` reads it.
-  const mayBeNeeded = given.mayBeRead || isCommonWith(key, chartName)
-  return mayBeNeeded && hasSameOrigin(key, given)
+/** Whether what a release of the chart `chartName` is given justifies the unread key. */
+function isUseOf(key: UnreadKey, chartName: string, given: GivenValues): boolean {
+  const value = jsonAtPath(given.values, ...key.path)
+  if (value === undefined || (key.value !== undefined && !jsonEquals(value, key.value))) return false
+  // Example: `web` ignores `auth.enabled` in a shared file, but a template of `redis` reads it.
+  const mayBeRead = !given.unreadPaths.some((unread) => hasPathPrefix(key.path, unread))
+  return (mayBeRead || isCommonWith(key, chartName)) && hasSameOrigin(key, given)
 }
 
 /** Whether the release of one of the applications is given the same value at the key's path, and has a use for it. */
-function anyHasUseFor(applications: readonly Application[], key: UnreadKey): boolean {
-  const matches = ({ value }: GivenValue): boolean => key.value === undefined || jsonEquals(value, key.value)
-  return applications.some(({ release }) =>
-    release?.valuesReport?.givenAt(key.path).some((given) => matches(given) && isUseOf(key, release.chartName, given)),
+const anyHasUseFor = (applications: readonly Application[], key: UnreadKey): boolean =>
+  applications.some(({ release }) =>
+    release?.valuesReport?.given.some((given) => isUseOf(key, release.chartName, given)),
   )
-}
 
 /**
  * Returns the applications without the findings for unread keys that some release has a use for.

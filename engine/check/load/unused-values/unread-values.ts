@@ -7,10 +7,10 @@ import { createFinding } from '../../findings/rule.ts'
 import { ineffectiveValueRule } from '../../findings/values/ineffective-value.ts'
 import { misspeltValueRule } from '../../findings/values/misspelt-value.ts'
 import { type KeySuggestion, unreadValueRule } from '../../findings/values/unread-value.ts'
-import type { GivenValue, UnreadValue, ValuesLayer, ValuesReport } from '../../model/applications/helm-release.ts'
+import type { GivenValues, UnreadValue, ValuesLayer, ValuesReport } from '../../model/applications/helm-release.ts'
 import type { FileTree } from '../../model/files/file-tree.ts'
 import { type Finding, type Place, placeText } from '../../model/findings/finding.ts'
-import { type FieldPath, hasPathPrefix } from '../../model/objects/identity.ts'
+import type { FieldPath } from '../../model/objects/identity.ts'
 import type { ParsedChart } from '../charts/chart-cache.ts'
 import { type KnownKeys, knownKeysBelow, knownRootKeys } from '../charts/known-keys.ts'
 import { fileText } from '../files/text.ts'
@@ -142,7 +142,7 @@ export function checkValues(
   ineffective: readonly IneffectiveValue[],
 ): ValuesReport {
   const userValues = layers.map((layer) => ({ layer, value: toJson(layer.values) }))
-  if (layers.every(({ values }) => Object.keys(values).length === 0)) return { unread: [], givenAt: () => [] }
+  if (layers.every(({ values }) => Object.keys(values).length === 0)) return { unread: [], given: [] }
   const reads = chartReads(
     parsed,
     userValues.map(({ value }) => value),
@@ -171,17 +171,17 @@ export function checkValues(
     const finding = unreadKeyFinding(parsed.chart.metadata.name, layer, key, place, value)
     return [{ path, value, origin: valueOrigin(layer, () => place), finding }]
   }
-  const givenAt: ValuesReport['givenAt'] = (path) =>
-    checkedLayers.flatMap(({ layer, value: values, unread }): readonly GivenValue[] => {
-      const value = jsonAtPath(values, ...path)
-      if (value === undefined) return []
-      const origin = (): string => valueOrigin(layer, () => layer.placeOf(path.map(String)))
-      return [{ value, origin, mayBeRead: !unread.some((key) => hasPathPrefix(path, key.path)) }]
-    })
+  const given = checkedLayers.map(
+    ({ layer, value, unread }): GivenValues => ({
+      values: value,
+      unreadPaths: unread.map(({ path }) => path),
+      originOf: (path) => valueOrigin(layer, () => layer.placeOf(path.map(String))),
+    }),
+  )
   return {
     unread: checkedLayers.flatMap(({ layer, value, unread }) =>
       unread.slice(0, MAX_FINDINGS).flatMap((key) => report(layer, value, key)),
     ),
-    givenAt,
+    given,
   }
 }

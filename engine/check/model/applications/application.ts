@@ -15,6 +15,7 @@ import type { Doubt } from '../findings/doubt.ts'
 import type { Finding } from '../findings/finding.ts'
 import type { Assumption } from '../objects/assumption.ts'
 import type { Manifest } from '../objects/manifest.ts'
+import type { PublicWords } from '../objects/secrets.ts'
 import type { PipelineObject } from './cluster-listing.ts'
 import type { DeliveryTool } from './delivery.ts'
 import type { Guess } from './guess.ts'
@@ -101,6 +102,17 @@ export interface Application {
   readonly unexplainedNames?: readonly string[]
   /** Set if its unit was only outlined, so that it may lack its objects and findings. */
   readonly outline?: Outline | undefined
+  /** Set if it was taken from the index of applications, so that its chart and the places of its fields are slow to get. */
+  readonly indexed?: IndexedApplication
+}
+
+interface IndexedApplication {
+  /** The ID of its render, which is the same in the old and the new revision. */
+  readonly unit: string
+  /** What masking needs to know about its Helm release, if it has one. */
+  readonly publicWords: PublicWords | undefined
+  /** The findings about its chart that do not depend on its objects. */
+  readonly chartFindings: readonly Finding[]
 }
 
 /** The reason for which a whole chart or kustomization is skipped, perhaps by accident. */

@@ -147,7 +147,7 @@ export interface DeliveryTool {
   readonly forUpgradeFrom?: (deployed: Application) => DeliveryTool
   /** The delivery of the same chart with other values. */
   readonly forRelease?: (rendered: RenderedRelease) => DeliveryTool
-  readonly release?: HelmRelease
+  readonly release?: HelmRelease | undefined
   /** The namespace of an Argo CD destination, if no sync option creates it. */
   readonly uncreatedNamespace?: string | undefined
   /** For a HelmRelease, whether an installation drops unknown fields instead of failing, and what that answer assumes. */

@@ -37,6 +37,8 @@ export interface Release extends ClusterCapabilities {
   readonly set: readonly SetFlag[]
   /** Values that a Flux or Argo CD object supplies. They apply after the files and before `set`. */
   readonly layers?: readonly ValuesLayer[] | undefined
+  /** Takes the place of `apiVersions` if they may change during the load. It is called only for a chart that may read them. */
+  readonly currentApiVersions?: (() => readonly string[]) | undefined
   /** The field of the Flux or Argo CD object that names the chart. A finding that has no line in the repository is reported there. */
   readonly place?: Place | undefined
   /** The command of the repository's pipeline that has the flags of `set`. */
@@ -58,12 +60,13 @@ export interface UnreadValue {
   readonly finding: Finding
 }
 
-/** What one file or flag gives a release at some key. */
-export interface GivenValue {
-  readonly value: JsonValue
-  /** The line or flag that sets it. Finding a line is costly. */
-  readonly origin: () => string
-  readonly mayBeRead: boolean
+/** What one file or flag gives a release. */
+export interface GivenValues {
+  readonly values: JsonValue
+  /** The keys that the chart is known not to read. */
+  readonly unreadPaths: readonly FieldPath[]
+  /** The line or flag that sets the value at a path. Finding a line is costly. */
+  readonly originOf: (path: FieldPath) => string
 }
 
 /**
@@ -72,5 +75,5 @@ export interface GivenValue {
  */
 export interface ValuesReport {
   readonly unread: readonly UnreadValue[]
-  readonly givenAt: (path: FieldPath) => readonly GivenValue[]
+  readonly given: readonly GivenValues[]
 }

@@ -7,7 +7,7 @@
 import { strToU8 } from 'fflate'
 import { cleanPath } from '../../../kubectl/paths.ts'
 import { utf8Bytes } from '../../../std/base64.ts'
-import type { DeferredSource } from './outline.ts'
+import type { Deferral } from './outline.ts'
 import type { QueryStore } from './query-store.ts'
 import type { Located, RemoteSource } from './remote-source.ts'
 
@@ -46,7 +46,7 @@ export interface FileTree {
    * Set while `--base` puts off rendering what the change may not affect. Each such chart or kustomization is added here, and gives no
    * objects.
    */
-  readonly deferred?: DeferredSource[]
+  readonly deferral?: Deferral | undefined
   /** Set if only the objects are wanted, so that nothing looks for Helm values or values files that have no effect. */
   readonly skipsValueChecks?: boolean
   /** Converts a path as the user typed it to forward slashes. */

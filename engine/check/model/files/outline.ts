@@ -17,6 +17,13 @@ export interface DeferredSource {
   readonly renderSecrets?: () => ReleaseOrigin | undefined
 }
 
+/** Collects the sources that a load has put off. */
+export interface Deferral {
+  readonly deferred: DeferredSource[]
+  /** One of the sources cannot be deferred. It gives no objects either, because the load is repeated without deferring any. */
+  isRefused: boolean
+}
+
 export interface Outline {
   /** The ID of the unit, which is the same in the old and the new revision. */
   readonly unit: string
@@ -33,6 +40,8 @@ export interface Outline {
 
 /** How the units of one load are treated. */
 export interface Outlining {
-  /** The units that are rendered in full. */
+  /** False once the change is known to reach every unit. No unit is outlined then, but the index of applications is still used. */
+  readonly defersSources: boolean
+  /** The units that are not outlined, and the Flux and Argo CD objects that are not taken from the index. */
   readonly renderedUnits: ReadonlySet<string>
 }

@@ -4,6 +4,8 @@
  * result (a memo) while the key and all answers are the same. `queries/store.ts` has the logic.
  */
 
+import type { Secrets } from '../objects/secrets.ts'
+
 /** What a query may read, by name. The functions of each input take plain data, and only answer questions. */
 export type QueryInputs = Readonly<Record<string, object | undefined>>
 
@@ -56,6 +58,10 @@ export interface Recording {
   readonly reads: Reads
   /** The reads of each stored query that is running. They get every read too. */
   readonly collectors: Set<Reads>
+  /** What the first lookup of each unit in the index of applications has found. Undefined if it found nothing. */
+  readonly firstLookups: Map<string, { readonly id: string; readonly value: unknown } | undefined>
+  /** Each stores one value, unless that holds one of the secrets. They are called once the whole input is loaded. */
+  readonly pendingStores: ((secrets: Secrets) => void)[]
   /** False once a file has changed during the run. Nothing more is stored then. */
   isConsistent: boolean
 }

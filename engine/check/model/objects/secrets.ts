@@ -34,3 +34,11 @@ const MAX_WORD_LENGTH = 9
 /** `admin`, `Staging`, `5432`, `a-b`. Inside a sentence, such a text is more likely a coincidence than a copy. */
 export const isShortWord = (text: string): boolean =>
   text.length < MIN_PART_LENGTH || (text.length <= MAX_WORD_LENGTH && /^(?:[A-Z]?[a-z]+|[A-Z]+|[\d.]+)$/.test(text))
+
+/** All that masking takes from a Helm release that has no secrets. */
+export interface PublicWords {
+  /** The keys of the chart's default values. */
+  readonly keys: readonly string[]
+  /** The values that the templates use. */
+  readonly values: readonly string[]
+}

@@ -1,5 +1,7 @@
 /** Runs the rules that judge a Helm chart as a whole, for the user's values and for the candidates of `--search-values`. */
 import { lazy } from '../../../std/cache.ts'
+import { storedReleaseFindings } from '../../load/helm/release-size.ts'
+import { undefinedNameFindings } from '../../load/helm/undefined-names.ts'
 import type { RenderCandidate } from '../../load/unused-values/outputs.ts'
 import type { Application } from '../../model/applications/application.ts'
 import { FIRST_REVISION, type RenderedRelease } from '../../model/applications/helm-revision.ts'
@@ -9,8 +11,6 @@ import { objectIdOf } from '../../model/objects/identity.ts'
 import { fixedNameFindings } from './fixed-names.ts'
 import { largeNumberCheck } from './large-numbers.ts'
 import { type OtherRelease, releaseNameFindings } from './release-name.ts'
-import { releaseSizeFindings } from './release-size.ts'
-import { undefinedNameFindings } from './undefined-names.ts'
 
 /** The search reports each of these rules once for a chart. */
 export const ONCE_PER_CHART: ReadonlySet<string> = new Set(['fixed-name', 'scientific-notation'])
@@ -36,16 +36,17 @@ const fixedNamesWithOwnValues = (release: RenderedRelease, other: OtherRelease):
   })
 
 export function chartFindings(application: Application): readonly Finding[] {
-  const { release, delivery, manifests } = application
+  const { release, delivery, manifests, indexed } = application
   if (!release) return []
+  // An application from the index is unchanged, so it is checked without its objects. Only the first and the last rule then apply.
+  if (indexed) return indexed.chartFindings
   const other = otherReleaseOf(release)
   return [
     ...undefinedNameFindings(release),
     ...(application.deployedBy ? [] : releaseNameFindings(release, other)),
     ...largeNumberCheck(release)(manifests),
     ...(mayGetSecondRelease(application) ? fixedNamesWithOwnValues(release, other) : []),
-    // Argo CD only renders a chart, and stores no release.
-    ...(delivery?.release ? releaseSizeFindings(release, delivery.tool) : []),
+    ...storedReleaseFindings(release, delivery),
   ]
 }
 

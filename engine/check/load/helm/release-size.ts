@@ -12,10 +12,10 @@ import { secretName, toStoredValues } from '../../../helm/storage.ts'
 import { encodeBase64 } from '../../../std/base64.ts'
 import { releaseTooLargeRule } from '../../findings/helm/release-too-large.ts'
 import { createFinding } from '../../findings/rule.ts'
-import { startOf } from '../../load/files/positions.ts'
-import type { ToolName } from '../../model/applications/delivery.ts'
+import type { DeliveryTool, ToolName } from '../../model/applications/delivery.ts'
 import type { RenderedRelease } from '../../model/applications/helm-revision.ts'
 import type { Finding } from '../../model/findings/finding.ts'
+import { startOf } from '../files/positions.ts'
 
 const SECRET_LIMIT = 1024 * 1024
 
@@ -85,7 +85,7 @@ function estimatedSize(files: readonly StoredFile[], output: string): number | u
   return encodedSize(JSON.stringify(encodedFiles) + output)
 }
 
-export function releaseSizeFindings(release: RenderedRelease, tool: ToolName): readonly Finding[] {
+function releaseSizeFindings(release: RenderedRelease, tool: ToolName): readonly Finding[] {
   if (!release.output) return []
   const files = storedFiles(release, tool)
   const estimatedBytes = estimatedSize(measuredPart(files), storedOutput(release, release.output))
@@ -111,3 +111,9 @@ export function releaseSizeFindings(release: RenderedRelease, tool: ToolName): r
     ),
   ]
 }
+
+/** Argo CD only renders a chart, and stores no release. */
+export const storedReleaseFindings = (
+  release: RenderedRelease,
+  delivery: DeliveryTool | undefined,
+): readonly Finding[] => (delivery?.release ? releaseSizeFindings(release, delivery.tool) : [])

@@ -1,0 +1,64 @@
+/**
+ * Leaves out of the inputs of a Helm release what its templates cannot read, so that `--base` does not take a change of that for a change
+ * of the release. It judges by the text of the chart and of the values, which are templates too if the chart passes them to `tpl`.
+ *
+ * - Many charts keep the values of all environments beside them, such as `values-prod.yaml` and `values-staging.yaml`. Helm gives those
+ *   files to the templates only through `.Files`.
+ * - The custom APIs of a cluster depend on all its other applications. Templates get them only through `.Capabilities`.
+ */
+import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
+import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
+import { memoize } from '../../../std/cache.ts'
+import { stringifyJson } from '../../../std/int64.ts'
+import type { Release } from '../../model/applications/helm-release.ts'
+import type { ReadChart } from './chart-cache.ts'
+import type { ChartFiles } from './chart-files.ts'
+
+const READ_BY_HELM = /^(?:templates|crds|charts)\/|^(?:Chart|values|requirements)\.yaml$/
+
+/** Whether the file is YAML that Helm itself does not read. `name` is its path within the chart. */
+export const isOtherValuesFile = (name: string): boolean => /\.ya?ml$/.test(name) && !READ_BY_HELM.test(name)
+
+/** A function that prints all that a template is given, as in `toJson $` or `$ | toYaml`. */
+const PRINTS_CONTEXT = /\bto[A-Z]\w* +\$ *[|)}-]|\$ *\| *to[A-Z]/
+
+/** `.Files.Get "a"` or `index $ "Files"`. In the JSON of values, the quotes are escaped. */
+const NAMES_FILES = /\.Files\b|["`]Files\\?["`]/
+
+const NAMES_API_VERSIONS = /Capabilities(?!\.(?:Kube|Helm)Version)/
+
+const mayReadFiles = (text: string): boolean => NAMES_FILES.test(text) || PRINTS_CONTEXT.test(text)
+
+const mayReadApiVersions = (text: string): boolean => NAMES_API_VERSIONS.test(text) || PRINTS_CONTEXT.test(text)
+
+/** The values as JSON. */
+export const textOfValues = memoize((values: ValueMap): string => stringifyJson(toJson(values)))
+
+/** Whether a template of the chart may read its other values files. One in a dependency that is not fetched may do anything. */
+export const mayReadOtherValuesFiles: (chart: ReadChart) => boolean = memoize((chart: ReadChart): boolean => {
+  const parsed = catchTemplateOrLimitError(chart.parsed)
+  if (isTemplateError(parsed) || parsed.unfetched.size > 0) return true
+  return [...chart.files].some(([name, { text }]) => READ_BY_HELM.test(name) && mayReadFiles(text))
+})
+
+const withoutOtherValuesFiles = memoize(
+  ({ files }: ReadChart): ChartFiles => new Map([...files].filter(([name]) => !isOtherValuesFile(name))),
+)
+
+/** The files of the chart that a release with these values may depend on. */
+export function filesOfRelease(chart: ReadChart, values: ValueMap): ChartFiles {
+  const mayReadAll = mayReadOtherValuesFiles(chart) || mayReadFiles(textOfValues(values))
+  return mayReadAll ? chart.files : withoutOtherValuesFiles(chart)
+}
+
+const filesMayReadApiVersions = memoize((files: ChartFiles): boolean =>
+  [...files.values()].some(({ text }) => mayReadApiVersions(text)),
+)
+
+/** Turns `currentApiVersions` into `apiVersions`. */
+export function withApiVersionsFor(chart: ReadChart, values: ValueMap, requested: Release): Release {
+  const { currentApiVersions, ...release } = requested
+  if (!currentApiVersions) return requested
+  const mayRead = filesMayReadApiVersions(filesOfRelease(chart, values)) || mayReadApiVersions(textOfValues(values))
+  return { ...release, apiVersions: mayRead ? currentApiVersions() : [] }
+}

@@ -1,0 +1,9 @@
+import type { Manifest } from '../../model/objects/manifest.ts'
+
+/** A file of plain manifests, a built kustomization or a rendered chart, as discovery found it. */
+export interface DiscoveredSource {
+  readonly path: string
+  /** The file that stands for it: itself, its kustomization file or its Chart.yaml. */
+  readonly file: string
+  readonly manifests: readonly Manifest[]
+}
