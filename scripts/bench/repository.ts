@@ -1,130 +1,38 @@
 /** The benchmark goals of `kubefold check` on a large GitOps repository. */
-import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { basename, dirname, join } from 'node:path'
+import { existsSync, rmSync } from 'node:fs'
 import { memoize } from '../../engine/std/cache.ts'
-import { type Edit, FULL_SIZE, gitopsRepository, IMAGE_EDIT } from '../../tests/bench/gitops-repository.ts'
-import { installedCommand, timedRun } from './check.ts'
 import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
-
-export function writeGenerated(folder: string, applications: number): void {
-  // An environment needs a few services to have both overlays and releases.
-  const environments = Math.min(Math.ceil(applications / 5), FULL_SIZE.environments)
-  for (const [path, text] of Object.entries(gitopsRepository({ applications, environments }))) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, path), text)
-  }
-}
-
-const git = (cwd: string, ...args: readonly string[]): void =>
-  void execFileSync('git', ['-c', 'user.name=bench', '-c', 'user.email=bench@example.com', ...args], { cwd })
-
-/** The remote decides which sources of Flux and Argo CD are the repository itself. */
-function copyWithRemote(source: string, folder: string): void {
-  cpSync(source, folder, { recursive: true, verbatimSymlinks: true, filter: (path) => basename(path) !== '.git' })
-  const { status, stdout } = spawnSync('git', ['remote', 'get-url', 'origin'], { cwd: source, encoding: 'utf8' })
-  if (status === 0) git(folder, 'remote', 'add', 'origin', stdout.trim())
-}
-
-/** A temporary git repository with one commit. */
-const workTreeOf = memoize(({ repository, applications }: Settings): string => {
-  const parent = mkdtempSync(join(tmpdir(), 'kubefold-bench-'))
-  process.once('exit', () => rmSync(parent, { recursive: true }))
-  const folder = join(parent, 'repository')
-  git(parent, 'init', '--quiet', folder)
-  if (repository === undefined) writeGenerated(folder, applications)
-  else copyWithRemote(realpathSync(repository), folder)
-  git(folder, 'add', '--all', '--force')
-  git(folder, '-c', 'gc.auto=0', 'commit', '--quiet', '--no-gpg-sign', '--message', 'Base')
-  return folder
-})
-
-const cacheOf = (settings: Settings): string => join(dirname(workTreeOf(settings)), 'cache')
-
-interface Run {
-  readonly seconds: number
-  readonly megabytes: number
-  readonly applications: number
-  readonly simulated: number
-  readonly findings: string
-}
-
-interface ReportSummary {
-  readonly applications: readonly { readonly nodes: number }[]
-  readonly findings: unknown
-}
-
-const PRINT_PEAK = 'data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS))'
-
-/** A real repository may have findings or be inconclusive, so any run that prints a report counts. */
-function runCheck(settings: Settings, ...flags: readonly string[]): Run {
-  const command = [process.execPath, '--import', PRINT_PEAK, installedCommand()]
-  const args = ['check', '.', ...flags]
-  const env = { KUBEFOLD_CACHE: cacheOf(settings), KUBEFOLD_NO_CACHE: undefined }
-  const { seconds, status, stdout, stderr } = timedRun([...command, ...args], workTreeOf(settings), env)
-  if (stdout === '' || (status !== 0 && settings.repository === undefined))
-    throw new Error(`${args.join(' ')} exited with ${status}: ${stderr}`)
-  const report: ReportSummary = flags.includes('--json') ? JSON.parse(stdout) : { applications: [], findings: stdout }
-  return {
-    seconds,
-    megabytes: Math.max(...[...stderr.matchAll(/^peak (\d+)$/gm)].map(([, peak]) => Number(peak))) / 1024,
-    applications: report.applications.length,
-    simulated: report.applications.filter(({ nodes }) => nodes > 0).length,
-    findings: JSON.stringify(report.findings),
-  }
-}
-
-function editOf({ repository, edit }: Settings): Edit {
-  if (repository === undefined && edit === undefined) return IMAGE_EDIT
-  const [file, from, to] = edit?.split('|') ?? []
-  if (file && from && to?.includes('{n}')) return { file, from, to }
-  throw new Error("this goal needs --edit 'FILE|OLD|NEW', with {n} in NEW")
-}
-
-/** Checks a commit that writes one file, as CI checks a pull request, and then returns to the base. */
-function checkCommit(settings: Settings, file: string, text: string, flags: readonly string[]): Run {
-  const folder = workTreeOf(settings)
-  rmSync(join(folder, file), { force: true })
-  writeFileSync(join(folder, file), text)
-  git(folder, 'add', '--force', file)
-  git(folder, '-c', 'gc.auto=0', 'commit', '--quiet', '--no-gpg-sign', '--message', 'Change')
-  const run = runCheck(settings, '--base', 'HEAD~1', ...flags)
-  git(folder, 'reset', '--quiet', '--hard', 'HEAD~1')
-  return run
-}
-
-/** A run that skipped the changed application would be fast for the wrong reason. */
-function checkEdit(settings: Settings, number: number, ...flags: readonly string[]): Run {
-  const { file, from, to } = editOf(settings)
-  const text = readFileSync(join(workTreeOf(settings), file), 'utf8')
-  if (!text.includes(from)) throw new Error(`--edit: ${file} does not contain "${from}"`)
-  const edited = text.replace(from, () => to.replaceAll('{n}', String(number)))
-  const run = checkCommit(settings, file, edited, ['--json', ...flags])
-  if (run.simulated === 0) throw new Error(`no application was simulated after the change to ${file}`)
-  return run
-}
+import { cacheOf, checkCommit, checkEdit, type Run, runCheck } from './repository-runs.ts'
 
 const inRounds = <Result>({ rounds }: Settings, run: () => Result): readonly Result[] =>
   Array.from({ length: rounds }, run)
 
 const wholeChecksOf = memoize((settings: Settings) =>
-  inRounds(settings, () => runCheck(settings, '--json', '--no-cache')),
+  inRounds(settings, () => runCheck(settings, ['--json', '--no-cache'])),
 )
 
-/** Each round starts with an empty cache. */
-const warmChecksOf = memoize((settings: Settings) =>
-  inRounds(settings, () => {
-    rmSync(cacheOf(settings), { recursive: true, force: true })
-    // This run fills the code cache, for which the next one would pay otherwise.
-    checkEdit(settings, 1, '--no-cache')
-    const uncached = checkEdit(settings, 1, '--no-cache')
-    const cold = checkEdit(settings, 1)
-    if (!existsSync(cacheOf(settings))) throw new Error('the first run did not fill the cache')
-    const repeated = checkEdit(settings, 1)
-    if (repeated.findings !== cold.findings) throw new Error('the findings differ between a cold and a warm cache')
-    return { uncached, cold, repeated, next: checkEdit(settings, 2) }
-  }),
+/** The same edit without a cache, with an empty one and once more, and then another edit, which finds the index filled. */
+type CacheState = 'uncached' | 'cold' | 'repeated' | 'next'
+
+function checksInEachCacheState(settings: Settings, clone?: string): Record<CacheState, Run> {
+  rmSync(cacheOf(settings), { recursive: true, force: true })
+  // This run fills the code cache, for which the next one would pay otherwise.
+  checkEdit(settings, 1, ['--no-cache'], clone)
+  const uncached = checkEdit(settings, 1, ['--no-cache'], clone)
+  const cold = checkEdit(settings, 1, [], clone)
+  if (!existsSync(cacheOf(settings))) throw new Error('the first run did not fill the cache')
+  const repeated = checkEdit(settings, 1, [], clone)
+  if (repeated.findings !== cold.findings) throw new Error('the findings differ between a cold and a warm cache')
+  return { uncached, cold, repeated, next: checkEdit(settings, 2, [], clone) }
+}
+
+const warmChecksOf = memoize((settings: Settings) => inRounds(settings, () => checksInEachCacheState(settings)))
+
+const checksOfBothVersions = memoize((settings: Settings) =>
+  inRounds(settings, () => ({
+    now: checksInEachCacheState(settings),
+    earlier: checksInEachCacheState(settings, settings.before),
+  })),
 )
 
 const fastestOf = (runs: readonly Run[]): Run => runs.toSorted((a, b) => a.seconds - b.seconds)[0]!
@@ -143,20 +51,39 @@ const againstWholeCheck =
     return { value: change.seconds / whole.seconds, details }
   }
 
-/** The cache cannot help with a change that it has not seen, so this is what it costs. */
+const againstEarlierVersion =
+  (state: CacheState) =>
+  async (settings: Settings): Promise<Measured> => {
+    if (!settings.before) return { value: undefined, details: 'not measured: give --before DIR' }
+    const rounds = checksOfBothVersions(settings)
+    const now = fastestOf(rounds.map((round) => round.now[state]))
+    const earlier = fastestOf(rounds.map((round) => round.earlier[state]))
+    return { value: now.seconds / earlier.seconds, details: `now ${runText(now)}, before ${runText(earlier)}` }
+  }
+
+/** The first run with a cache renders as much as one without, and also fills the index. */
 async function costOfCache(settings: Settings): Promise<Measured> {
   const rounds = warmChecksOf(settings)
-  const uncached = fastestOf(rounds.map((round) => round.uncached))
-  const cold = fastestOf(rounds.map((round) => round.cold))
-  const next = fastestOf(rounds.map((round) => round.next))
-  const repeated = fastestOf(rounds.map((round) => round.repeated))
+  const fastestIn = (state: CacheState): Run => fastestOf(rounds.map((round) => round[state]))
   const details = [
-    `no cache ${runText(uncached)}`,
-    `empty ${runText(cold)}`,
-    `filled by another change ${runText(next)}`,
-    `by the same change ${runText(repeated)}`,
+    `no cache ${runText(fastestIn('uncached'))}`,
+    `empty ${runText(fastestIn('cold'))}`,
+    `filled by another change ${runText(fastestIn('next'))}`,
+    `by the same change ${runText(fastestIn('repeated'))}`,
   ]
-  return { value: Math.max(cold.seconds, next.seconds) / uncached.seconds, details: details.join(', ') }
+  return { value: fastestIn('cold').seconds / fastestIn('uncached').seconds, details: details.join(', ') }
+}
+
+const GROWTH_FACTOR = 10
+
+async function growthWithIndex(settings: Settings): Promise<Measured> {
+  if (settings.repository !== undefined)
+    return { value: undefined, details: 'not measured: it needs the generated repository' }
+  const nextEditIn = (sized: Settings): Run => fastestOf(warmChecksOf(sized).map(({ next }) => next))
+  const large = nextEditIn(settings)
+  const small = nextEditIn({ ...settings, applications: Math.ceil(settings.applications / GROWTH_FACTOR) })
+  const details = `${large.applications} applications ${runText(large)}, ${small.applications} applications ${runText(small)}`
+  return { value: large.seconds / small.seconds, details }
 }
 
 async function peakOfWholeChecks(settings: Settings): Promise<Measured> {
@@ -195,7 +122,7 @@ export const REPOSITORY_GOALS: readonly Goal[] = [
     must: 0.15,
     stretch: 0.05,
     measure: againstWholeCheck('no cache', (settings) =>
-      inRounds(settings, () => checkEdit(settings, 1, '--no-cache')),
+      inRounds(settings, () => checkEdit(settings, 1, ['--no-cache'])),
     ),
   },
   {
@@ -211,12 +138,39 @@ export const REPOSITORY_GOALS: readonly Goal[] = [
   },
   {
     name: 'repo-cache',
-    title: 'a new change with the cache against --no-cache',
+    title: 'a change with an empty cache against --no-cache',
     unit: 'x',
     better: 'lower',
     must: 1.1,
     stretch: 1.02,
     measure: costOfCache,
+  },
+  {
+    name: 'repo-index',
+    title: 'a new change with the index against --before',
+    unit: 'x',
+    better: 'lower',
+    must: 0.25,
+    stretch: 0.15,
+    measure: againstEarlierVersion('next'),
+  },
+  {
+    name: 'repo-no-index',
+    title: 'the same with --no-cache',
+    unit: 'x',
+    better: 'lower',
+    must: 0.7,
+    stretch: 0.5,
+    measure: againstEarlierVersion('uncached'),
+  },
+  {
+    name: 'repo-growth',
+    title: 'a new change with the index, against a tenth of the applications',
+    unit: 'x',
+    better: 'lower',
+    must: 3,
+    stretch: 2,
+    measure: growthWithIndex,
   },
   {
     name: 'repo-memory',

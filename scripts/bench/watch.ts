@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline'
 import { IMAGE_EDIT } from '../../tests/bench/gitops-repository.ts'
 import { cpuSeconds, installedCommand } from './check.ts'
 import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
-import { writeGenerated } from './repository.ts'
+import { writeGenerated } from './repository-runs.ts'
 
 const APPLICATION = dirname(IMAGE_EDIT.file)
 
