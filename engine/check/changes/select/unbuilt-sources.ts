@@ -57,7 +57,10 @@ function withRootsPaired(
 /** The files that a GitOps object fails to reach, as after a typing error in its path, are discovered as plain manifests. They are not new. */
 function withoutStrayFiles(pairs: readonly ApplicationPair[], unbuiltSide: Side): readonly ApplicationPair[] {
   const builtSide = otherSide(unbuiltSide)
-  const failed = pairs.filter((pair) => pair[builtSide]?.deployedBy && lacksObjects(pair[unbuiltSide]))
+  // A render that both revisions share reaches the same files in both, and asking for them would render an indexed application.
+  const failed = pairs
+    .filter(({ before, after }) => before?.manifests !== after?.manifests)
+    .filter((pair) => pair[builtSide]?.deployedBy && lacksObjects(pair[unbuiltSide]))
   const strayFiles = new Set(failed.flatMap((pair) => pair[builtSide]!.manifests.map(({ place }) => place.file)))
   if (strayFiles.size === 0) return pairs
   return pairs.map((pair) => {
