@@ -2,6 +2,7 @@
  * The index of applications spares `--base` the renders of unchanged applications, and changes no report.
  * SHORTCUTS_RUNS and SHORTCUTS_SEED make the test of random edits search longer.
  */
+import { hash } from 'node:crypto'
 import { inspect } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -113,6 +114,34 @@ describe.each(['argocd', 'flux'] as const)('with %s', (tool) => {
     const text = inspect(await filledIndex(tool, files), { depth: null, maxArrayLength: null, maxStringLength: null })
     expect(text).toContain('shop.example.com')
     expect(text).not.toContain(SECRET_VALUE)
+  })
+})
+
+describe('a file in the folder of a chart that no template reads', () => {
+  const FILES = validFilesOf(REPOSITORIES.flux)
+
+  /** Text that gzip cannot shrink below the limit of a Secret. */
+  const LARGE_YAML = `data: ${hash('shake256', 'dump', { outputEncoding: 'base64', outputLength: 1_200_000 })}\n`
+
+  test('can make the release too large', async () => {
+    const after = { ...FILES, 'apps/widget/dump.yaml': LARGE_YAML }
+    const { json } = await expectSameReports(FILES, after, await filledIndex('flux', FILES), '--static')
+    expect(json.findings.map(({ rule }) => rule)).toContain('release-too-large')
+  })
+
+  test('is cited at the current line of its HelmRelease, also from the index', async () => {
+    const files = { ...FILES, 'apps/widget/dump.yaml': LARGE_YAML }
+    const entries = await filledIndex('flux', files)
+    const moved = { ...files, 'clusters/base/widget.yaml': `# One more line.\n${files['clusters/base/widget.yaml']}` }
+    const after = edited('flux', moved, [['apps/settings/values-base.yaml', 1]])
+    await expectSameReports(moved, after, entries, '--static', '--verbose')
+  })
+
+  test('counts as a change if a HelmRelease takes values from it, and the chart does not render', async () => {
+    const before = edited('flux', FILES, [['apps/web/templates/all.yaml', 3]])
+    const after = edited('flux', before, [['apps/web/values-production.yaml', 1]])
+    const { json } = await expectSameReports(before, after, await filledIndex('flux', before), '--static')
+    expect(changedIn(json)).toContain('web in production')
   })
 })
 

@@ -80,6 +80,7 @@ describe('after a save', () => {
         "kustomization apps/service-0/overlays/env-0",
         "build apps/service-0/overlays/env-0",
         "entry point clusters/env-0",
+        "deployer Kustomization flux-system/service-0 of clusters/env-0",
         "result Kustomization flux-system/service-0 in clusters/env-0",
         "result HelmRelease team-0/service-1 in clusters/env-0",
       ]
@@ -99,7 +100,9 @@ describe('after a save', () => {
         "kustomization apps/service-2/overlays/env-1",
         "build apps/service-2/overlays/env-1",
         "entry point clusters/env-0",
+        "deployer Kustomization flux-system/service-2 of clusters/env-0",
         "entry point clusters/env-1",
+        "deployer Kustomization flux-system/service-2 of clusters/env-1",
         "result Kustomization flux-system/service-2 in clusters/env-0",
         "result Kustomization flux-system/service-2 in clusters/env-1",
       ]
@@ -112,8 +115,13 @@ describe('after a save', () => {
         "scan .",
         "file releases/env-0/service-1.yaml",
         "entry point clusters/env-0",
+        "deployer Kustomization flux-system/releases of clusters/env-0",
         "build releases/env-0",
+        "deployer Kustomization flux-system/service-0 of clusters/env-0",
+        "deployer Kustomization flux-system/service-2 of clusters/env-0",
+        "deployer HelmRelease team-0/service-1 of clusters/env-0",
         "render team-0/service-1",
+        "deployer HelmRelease team-0/service-3 of clusters/env-0",
         "result Kustomization flux-system/releases in clusters/env-0",
         "result Kustomization flux-system/service-2 in clusters/env-0",
         "result HelmRelease team-0/service-1 in clusters/env-0",
@@ -184,6 +192,7 @@ describe('with a base', () => {
         "kustomization new/apps/service-0/overlays/env-0",
         "build new/apps/service-0/overlays/env-0",
         "entry point new/clusters/env-0",
+        "deployer Kustomization flux-system/service-0 of new/clusters/env-0",
         "change Kustomization flux-system/service-0 in new/clusters/env-0",
       ]
     `)

@@ -70,9 +70,12 @@ test('an empty cache adds no query to a change, a filled one saves its checks, a
   const cache = memoryCache()
   expect(reference.json.notRendered).toBeGreaterThan(0)
   expect(await checkWith(cache)).toEqual(reference)
-  const loads = reference.computed.filter((query) => !query.startsWith('change '))
-  expect(loads).not.toEqual(reference.computed)
-  expect(await checkWith(cache)).toEqual({ json: reference.json, computed: loads })
+  const repeated = await checkWith(cache)
+  expect(repeated.json).toEqual(reference.json)
+  // The index also spares the render of the edited application's neighbour.
+  const isWork = (query) => /^(change|render) /.test(query)
+  expect(reference.computed.filter(isWork)).toEqual(['render team-0/service-1', expect.stringMatching(/^change /)])
+  expect(repeated.computed.filter(isWork)).toEqual([])
 })
 
 test('with renderAll, a key that loses its only use in one environment is reported in the other', () => {
@@ -193,7 +196,7 @@ test.each([
     'the reason of an annotation',
     inOtherEnvironment('three', configMap(`annotations: {ignore.kubefold/not-ready: ${PASSWORD}}`)),
   ],
-])('the cache holds no rendered data, and no secret from %s', async (_, others) => {
+])('the cache holds no objects of a skipped environment, and no secret from %s', async (_, others) => {
   const entries = new Map()
   const files = {
     ...FILES,

@@ -66,7 +66,10 @@ function renderForIndex<Inputs extends RenderInputs>(
   const applications = render(observed)
   if (!applications.every(isIndexable)) return applications
   // Findings cite lines, which an edit may move without changing any object.
-  const described = applications.map(({ manifests: _, delivery: __, release: ___, ...description }) => description)
+  const described = applications.map(({ manifests: _, delivery: __, release, ...description }) => [
+    description,
+    release?.helmOptions.place,
+  ])
   const readsOfRender = unlessFailing(() => {
     readNamedFiles(observed, described, 'scan')
     return [...reads.list]

@@ -40,9 +40,8 @@ export interface AppProject {
 
 /** What is deployed comes first, because it may be patched. Several definitions belong to different installations of Argo CD. */
 export function projectDefinitions(scope: RenderScope, name: string): readonly Manifest[] {
-  const hasName = (project: Manifest): boolean => nameOf(project) === name
-  const deployed = scope.deployed.ofKind('AppProject').filter(hasName)
-  return deployed.length > 0 ? deployed : scope.declared.ofKind('AppProject').filter(hasName)
+  const deployed = scope.deployed.named('AppProject', name)
+  return deployed.length > 0 ? deployed : scope.declared.named('AppProject', name)
 }
 
 const scopedRepositories = (scope: RenderScope, project: string): readonly string[] =>

@@ -3,13 +3,14 @@
  * of the release. It judges by the text of the chart and of the values, which are templates too if the chart passes them to `tpl`.
  *
  * - Many charts keep the values of all environments beside them, such as `values-prod.yaml` and `values-staging.yaml`. Helm gives those
- *   files to the templates only through `.Files`.
+ *   files to the templates only through `.Files`. It also stores them in the release, so they do count in a chart that may get too large.
  * - The custom APIs of a cluster depend on all its other applications. Templates get them only through `.Capabilities`.
  */
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
 import { memoize } from '../../../std/cache.ts'
 import { stringifyJson } from '../../../std/int64.ts'
+import { sum } from '../../../std/lists.ts'
 import type { Release } from '../../model/applications/helm-release.ts'
 import type { ReadChart } from './chart-cache.ts'
 import type { ChartFiles } from './chart-files.ts'
@@ -34,8 +35,15 @@ const mayReadApiVersions = (text: string): boolean => NAMES_API_VERSIONS.test(te
 /** The values as JSON. */
 export const textOfValues = memoize((values: ValueMap): string => stringifyJson(toJson(values)))
 
-/** Whether a template of the chart may read its other values files. One in a dependency that is not fetched may do anything. */
-export const mayReadOtherValuesFiles: (chart: ReadChart) => boolean = memoize((chart: ReadChart): boolean => {
+/** Files or values below this size cannot fill the Secret of a release, which holds 1 MiB (see `helm/release-size.ts`). */
+const SMALL_TEXT_LENGTH = 250_000
+
+const isLarge = ({ files }: ReadChart): boolean =>
+  sum([...files.values()].map(({ text, binary }) => binary?.length ?? text.length)) > SMALL_TEXT_LENGTH
+
+/** Whether the other values files of the chart may affect a release. A template in a dependency that is not fetched may do anything. */
+export const mayDependOnOtherValuesFiles: (chart: ReadChart) => boolean = memoize((chart: ReadChart): boolean => {
+  if (isLarge(chart)) return true
   const parsed = catchTemplateOrLimitError(chart.parsed)
   if (isTemplateError(parsed) || parsed.unfetched.size > 0) return true
   return [...chart.files].some(([name, { text }]) => READ_BY_HELM.test(name) && mayReadFiles(text))
@@ -47,8 +55,9 @@ const withoutOtherValuesFiles = memoize(
 
 /** The files of the chart that a release with these values may depend on. */
 export function filesOfRelease(chart: ReadChart, values: ValueMap): ChartFiles {
-  const mayReadAll = mayReadOtherValuesFiles(chart) || mayReadFiles(textOfValues(values))
-  return mayReadAll ? chart.files : withoutOtherValuesFiles(chart)
+  const text = textOfValues(values)
+  const mayDependOnAll = mayDependOnOtherValuesFiles(chart) || text.length > SMALL_TEXT_LENGTH || mayReadFiles(text)
+  return mayDependOnAll ? chart.files : withoutOtherValuesFiles(chart)
 }
 
 const filesMayReadApiVersions = memoize((files: ChartFiles): boolean =>

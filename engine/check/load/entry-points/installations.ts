@@ -4,7 +4,8 @@
  * under which less fails to build is used.
  *
  * Most wrong readings already fail in their outlines, for example because they enable an application that has no values file for the
- * environment. So the outlines are compared first, and the charts that they defer are rendered only if that decides nothing.
+ * environment. So the outlines are compared first, and only a tie is decided by the charts that they defer. With `--base`, those are only
+ * the charts that the change reaches, because the name of one file must not make it render all of them.
  */
 
 import { evictableLazy, lazy } from '../../../std/cache.ts'

@@ -57,10 +57,8 @@ function rulesGrantedBy({ deployed }: RenderScope, binding: Manifest): readonly 
   const kind = jsonTextAt(binding.object, 'roleRef', 'kind')
   const name = jsonTextAt(binding.object, 'roleRef', 'name')
   const role = deployed
-    .ofKind(kind)
-    .findLast(
-      (candidate) => nameOf(candidate) === name && (kind !== 'Role' || namespaceOf(candidate) === namespaceOf(binding)),
-    )
+    .named(kind, name)
+    .findLast((candidate) => kind !== 'Role' || namespaceOf(candidate) === namespaceOf(binding))
   if (role) return role.object.aggregationRule ? ALL_PERMISSIONS : writtenPolicyRules(role.object)
   const builtIn =
     kind === 'ClusterRole' && aggregatedRoles.find((candidate) => jsonTextAt(candidate, 'metadata', 'name') === name)

@@ -85,8 +85,7 @@ export const fluxObjectKey = (manifest: Manifest): string =>
 export const findDeployed = (
   { deployed }: RenderScope,
   { kind, namespace, name }: FluxReference,
-): Manifest | undefined =>
-  deployed.named(kind, name).findLast((manifest) => nameOf(manifest) === name && namespaceOf(manifest) === namespace)
+): Manifest | undefined => deployed.named(kind, name).findLast((manifest) => namespaceOf(manifest) === namespace)
 
 /** Whether `cluster.assume` says that the object exists. */
 export const isAssumedByUser = ({ context }: RenderScope, object: ObjectName): boolean =>
@@ -145,9 +144,7 @@ export function namespaceOfNamesake(
   { deployed }: RenderScope,
   { from, kind, name }: FluxReference,
 ): string | undefined {
-  const elsewhere = deployed
-    .named(kind, name)
-    .findLast((manifest) => nameOf(manifest) === name && fluxObjectKey(manifest) !== fluxObjectKey(from))
+  const elsewhere = deployed.named(kind, name).findLast((manifest) => fluxObjectKey(manifest) !== fluxObjectKey(from))
   return elsewhere && namespaceOf(elsewhere)
 }
 

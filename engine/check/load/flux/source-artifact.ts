@@ -42,7 +42,7 @@ const plainArtifactsIn = memoize((files: FileTree) =>
   memoizeByString((root) => withoutIgnoredFiles(withoutSymbolicLinks(wholeFolder(files, root)), '')),
 )
 
-/** The artifact of a source with default settings. All that use it share its caches. */
+/** The artifact of a source with default settings. All that read it through the same tree share its caches. */
 export const plainArtifact = (files: FileTree, root: string): Artifact => plainArtifactsIn(files)(root)
 
 /** Shows `fromPath` of the `included` artifact at `toPath`. `routed` sends each file operation to the artifact that owns the path. */

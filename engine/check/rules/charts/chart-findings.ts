@@ -39,7 +39,7 @@ export function chartFindings(application: Application): readonly Finding[] {
   const { release, delivery, manifests, indexed } = application
   if (!release) return []
   // An application from the index is unchanged, so it is checked without its objects. Only the first and the last rule then apply.
-  if (indexed) return indexed.chartFindings
+  if (indexed && manifests.length === 0) return indexed.chartFindings
   const other = otherReleaseOf(release)
   return [
     ...undefinedNameFindings(release),
