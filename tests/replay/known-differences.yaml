@@ -474,12 +474,12 @@
 - area: kubectl/sessions
   id: "session: explain 4: kubectl explain pod.spec"
   reason: The descriptions come from the package kubernetes-models, which does not have v1.37 yet.
-  difference: 'stdout line 68: "    <no description>" instead of "    evictionResponders reference responders that react to Evictions based on"'
+  difference: 'stdout line 68: "    kubefold does not model the description of this part of the API." instead of "    evictionResponders reference responders that react to Evictions based on"'
 
 - area: kubectl/sessions
   id: "session: explain 8: kubectl explain pod.spec.containers.livenessProbe.httpGet"
   reason: The descriptions come from the package kubernetes-models, which does not have v1.37 yet.
-  difference: 'stdout line 28: "    <no description>" instead of "    Protocol selects the wire protocol for the probe connection. Nil defaults to"'
+  difference: 'stdout line 28: "    kubefold does not model the description of this part of the API." instead of "    Protocol selects the wire protocol for the probe connection. Nil defaults to"'
 
 - area: kubectl/sessions
   id: "session: explain 10: kubectl explain pod.spec.containers.resources.limits"
@@ -489,7 +489,7 @@
 - area: kubectl/sessions
   id: "session: explain 12: kubectl explain pod.spec.volumes.configMap.items"
   reason: The descriptions come from the package kubernetes-models, which does not have v1.37 yet.
-  difference: 'stdout line 35: "    <no description>" instead of "    user is Optional: The owner UID of the created file. If specified, the"'
+  difference: 'stdout line 35: "    kubefold does not model the description of this part of the API." instead of "    user is Optional: The owner UID of the created file. If specified, the"'
 
 - area: kubectl/sessions
   id: "session: explain 16: kubectl explain pod.spec.securityContext"
@@ -499,12 +499,12 @@
 - area: kubectl/sessions
   id: "session: explain 17: kubectl explain pod.status"
   reason: The descriptions come from the package kubernetes-models, which does not have v1.37 yet.
-  difference: 'stdout line 187: "    <no description>" instead of "    volumeHealth contains node-reported health for each volume the pod is using."'
+  difference: 'stdout line 187: "    kubefold does not model the description of this part of the API." instead of "    volumeHealth contains node-reported health for each volume the pod is using."'
 
 - area: kubectl/sessions
   id: "session: explain-more 12: kubectl explain job.spec"
   reason: The descriptions come from the package kubernetes-models, which does not have v1.37 yet.
-  difference: 'stdout line 139: "    <no description>" instead of "    scheduling defines the Workload-aware Scheduling configuration for this Job."'
+  difference: 'stdout line 139: "    kubefold does not model the description of this part of the API." instead of "    scheduling defines the Workload-aware Scheduling configuration for this Job."'
 
 - area: kubectl/sessions
   id: "session: explain-more 21: kubectl explain ing"
@@ -539,7 +539,7 @@
 - area: kubectl/sessions
   id: "session: explain-more 39: kubectl explain node.status.nodeInfo"
   reason: The descriptions come from the package kubernetes-models, which does not have v1.37 yet.
-  difference: 'stdout line 46: "    <no description>" instead of "    Whether the node is running in a user namespace."'
+  difference: 'stdout line 46: "    kubefold does not model the description of this part of the API." instead of "    Whether the node is running in a user namespace."'
 
 - area: kubectl/sessions
   id: "session: explain-more 45: kubectl explain pdb.spec"
