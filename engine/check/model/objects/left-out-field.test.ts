@@ -12,6 +12,7 @@ const STARTUP_ACTION = {
 
 test.each([
   ['the probe itself', pathOf('containers.1.startupProbe')],
+  ['a field inside it', pathOf('containers.1.startupProbe.madeUpAction.port')],
   ['a related field of its container', pathOf('containers.1.readinessProbe')],
   ['a related field of the workload', ['spec', 'minReadySeconds']],
   ['no field', []],
