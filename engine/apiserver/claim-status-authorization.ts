@@ -9,6 +9,7 @@
 import type { FieldError } from '../api/field-error.ts'
 import type { AllocationResult, ResourceClaim, ResourceClaimStatus } from '../api/types.generated.ts'
 import { forbidden } from '../api/validate/field-errors.ts'
+import { NODE_NAME_KEY } from '../api/well-known-names.ts'
 import type { Store } from '../etcd/store.ts'
 import { jsonEquals } from '../std/json-value.ts'
 import { getOwn } from '../std/own.ts'
@@ -46,7 +47,7 @@ function allocatedNodeName({ nodeSelector }: AllocationResult): string | undefin
 
 /** Whether the user is a ServiceAccount whose token belongs to the node of the allocation. */
 function isOnAllocatedNode(user: User, allocation: AllocationResult): boolean {
-  const nodeNames = getOwn(user.extra, 'authentication.kubernetes.io/node-name') ?? []
+  const nodeNames = getOwn(user.extra, NODE_NAME_KEY) ?? []
   const isServiceAccount = user.name.startsWith('system:serviceaccount:')
   return isServiceAccount && nodeNames.length === 1 && nodeNames[0] === allocatedNodeName(allocation)
 }

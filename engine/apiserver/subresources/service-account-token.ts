@@ -9,7 +9,7 @@ import type { Draft, KubeObject } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import { itemsOf } from '../../api/validate/check.ts'
 import { invalid as invalidField } from '../../api/validate/field-errors.ts'
-import { CREDENTIAL_ID_KEY } from '../../api/well-known-names.ts'
+import { CREDENTIAL_ID_KEY, NODE_NAME_KEY } from '../../api/well-known-names.ts'
 import { getObject, type Store } from '../../etcd/store.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { getOwn } from '../../std/own.ts'
@@ -80,7 +80,7 @@ const extraOf = ({ jti, 'kubernetes.io': { pod, node } }: Claims): NonNullable<U
     'authentication.kubernetes.io/pod-uid': [pod.uid],
   }),
   ...(node && {
-    'authentication.kubernetes.io/node-name': [node.name],
+    [NODE_NAME_KEY]: [node.name],
     'authentication.kubernetes.io/node-uid': [node.uid],
   }),
 })
