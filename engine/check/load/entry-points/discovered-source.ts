@@ -1,3 +1,4 @@
+/** What discovery hands to the code that looks for entry points among the sources of the input. */
 import type { Manifest } from '../../model/objects/manifest.ts'
 
 /** A file of plain manifests, a built kustomization or a rendered chart, as discovery found it. */
