@@ -2,7 +2,7 @@
 # The main step of action.yml: runs `kubefold check` or `kubefold risks`, then writes the SARIF report, the job summary and the outputs.
 # Inputs arrive as INPUT_* variables and are never evaluated. The script must run in bash 3.2, which macOS has.
 set -euo pipefail
-source "$GITHUB_ACTION_PATH/scripts/action/node.sh"
+source "$(dirname -- "${BASH_SOURCE[0]}")/node.sh"
 
 reports=$(mktemp -d "$RUNNER_TEMP/kubefold.XXXXXX")
 subcommand=${INPUT_COMMAND:-check}
