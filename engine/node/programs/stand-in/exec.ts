@@ -4,7 +4,7 @@
  */
 
 import { getEnv, type ProgramOutput } from '../../../images/program.ts'
-import { plainlySucceeds } from '../../../images/stand-in/failing-command.ts'
+import { plainlySucceeds } from '../../../images/stand-in/command-outcome.ts'
 import { sleepsIn } from '../../../kinds/core/pod/lifecycle.ts'
 import { sum } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'

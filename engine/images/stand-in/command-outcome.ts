@@ -1,6 +1,6 @@
 /**
- * Recognises a container command that fails whatever its image contains, such as `sh -c "echo no; exit 1"`. The shell
- * runs such a command in place of the stand-in, which would succeed. It also recognises the opposite, such as `true`.
+ * Recognises a container command whose outcome does not depend on what its image contains. `sh -c "echo no; exit 1"` always fails, so
+ * the shell runs it in place of the stand-in, which would succeed. `true` always succeeds, so as a probe it need not wait for the stand-in.
  */
 import { parseScript } from '../../shell/parse.ts'
 import type { Pipeline, Script, Word } from '../../shell/syntax.ts'
