@@ -5,7 +5,7 @@
  * Upstream: RFC 5280, RFC 7468
  */
 import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from './base64.ts'
-import { type DerValue, derOf, derValues } from './der.ts'
+import { type DerValue, derOf, derValues, TAGS } from './der.ts'
 import { wildcardOf } from './host.ts'
 import { type Millis, timestamp } from './time.ts'
 
@@ -45,16 +45,6 @@ export interface Certificate {
   readonly until: string
 }
 
-const BOOLEAN = 0x01
-const SEQUENCE = 0x30
-const SET = 0x31
-const OBJECT = 0x06
-const TEXT = 0x0c
-const BITS = 0x03
-const BYTES = 0x04
-const TIME = 0x17
-const LONG_TIME = 0x18
-
 /** Subject attributes, by the last arc of their OID under 2.5.4. */
 const ATTRIBUTES: Readonly<Record<string, number>> = { C: 6, ST: 8, L: 7, O: 10, OU: 11, CN: 3 }
 
@@ -63,8 +53,8 @@ const CONSTRAINTS = [0x55, 29, 19]
 const EXTENDED_USAGE = [0x55, 29, 37]
 const KEY_PURPOSE = [0x2b, 6, 1, 5, 5, 7, 3]
 const EXTENSION_REQUEST = [0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 9, 14]
-const RSA = derOf(SEQUENCE, derOf(OBJECT, [0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 1, 1]), [5, 0])
-const SHA256_WITH_RSA = derOf(SEQUENCE, derOf(OBJECT, [0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 1, 11]), [5, 0])
+const RSA = derOf(TAGS.sequence, derOf(TAGS.object, [0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 1, 1]), [5, 0])
+const SHA256_WITH_RSA = derOf(TAGS.sequence, derOf(TAGS.object, [0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 1, 11]), [5, 0])
 
 const compareBytes = (one: readonly number[], other: readonly number[]): number =>
   one.map((byte, at) => byte - (other[at] ?? 0)).find(Boolean) ?? 0
@@ -74,9 +64,13 @@ function nameOf(subject: Subject): readonly number[] {
   const sets: (readonly number[])[][] = []
   for (const [attribute, value, isJoined] of subject) {
     if (!isJoined || sets.length === 0) sets.push([])
-    sets.at(-1)!.push(derOf(SEQUENCE, derOf(OBJECT, [0x55, 4, ATTRIBUTES[attribute]!]), derOf(TEXT, utf8Bytes(value))))
+    sets
+      .at(-1)!
+      .push(
+        derOf(TAGS.sequence, derOf(TAGS.object, [0x55, 4, ATTRIBUTES[attribute]!]), derOf(TAGS.text, utf8Bytes(value))),
+      )
   }
-  return derOf(SEQUENCE, ...sets.map((members) => derOf(SET, ...members.sort(compareBytes))))
+  return derOf(TAGS.sequence, ...sets.map((members) => derOf(TAGS.set, ...members.sort(compareBytes))))
 }
 
 /** The subject as Go writes it: in a fixed order, with one set for the values of each attribute, and only the last common name. */
@@ -96,7 +90,7 @@ function subjectFor(identity: SubjectOptions): Subject {
 /** UTCTime (`260105090000Z`), or GeneralizedTime from 2050 on. */
 function timeOf(at: Millis): readonly number[] {
   const digits = timestamp(at).replaceAll(/[-:T]/g, '')
-  return digits < '2050' ? derOf(TIME, utf8Bytes(digits.slice(2))) : derOf(LONG_TIME, utf8Bytes(digits))
+  return digits < '2050' ? derOf(TAGS.time, utf8Bytes(digits.slice(2))) : derOf(TAGS.longTime, utf8Bytes(digits))
 }
 
 const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/
@@ -105,9 +99,9 @@ const alternativeOf = (name: string): readonly number[] =>
   ADDRESS.test(name) ? derOf(0x87, name.split('.').map(Number)) : derOf(0x82, utf8Bytes(name))
 
 const extension = (identifier: readonly number[], value: readonly number[]): readonly number[] =>
-  derOf(SEQUENCE, derOf(OBJECT, identifier), derOf(BYTES, value))
+  derOf(TAGS.sequence, derOf(TAGS.object, identifier), derOf(TAGS.bytes, value))
 
-const purposeOf = (usage: Usage): readonly number[] => derOf(OBJECT, [...KEY_PURPOSE, USAGES.indexOf(usage) + 1])
+const purposeOf = (usage: Usage): readonly number[] => derOf(TAGS.object, [...KEY_PURPOSE, USAGES.indexOf(usage) + 1])
 
 const extensionsOf = (
   names: readonly string[],
@@ -115,10 +109,10 @@ const extensionsOf = (
   usages: readonly Usage[] = [],
 ): readonly number[] =>
   derOf(
-    SEQUENCE,
-    ...(usages.length > 0 ? [extension(EXTENDED_USAGE, derOf(SEQUENCE, ...usages.map(purposeOf)))] : []),
-    ...(isAuthority ? [extension(CONSTRAINTS, derOf(SEQUENCE, derOf(BOOLEAN, [0xff])))] : []),
-    ...(names.length > 0 ? [extension(ALTERNATIVE_NAMES, derOf(SEQUENCE, ...names.map(alternativeOf)))] : []),
+    TAGS.sequence,
+    ...(usages.length > 0 ? [extension(EXTENDED_USAGE, derOf(TAGS.sequence, ...usages.map(purposeOf)))] : []),
+    ...(isAuthority ? [extension(CONSTRAINTS, derOf(TAGS.sequence, derOf(TAGS.boolean, [0xff])))] : []),
+    ...(names.length > 0 ? [extension(ALTERNATIVE_NAMES, derOf(TAGS.sequence, ...names.map(alternativeOf)))] : []),
   )
 
 const LINE = /.{1,64}/g
@@ -133,17 +127,17 @@ export function certificateText(options: CertificateOptions): string {
   const isAuthority = issuer === undefined
   const name = nameOf(subjectFor(options))
   const body = derOf(
-    SEQUENCE,
+    TAGS.sequence,
     derOf(0xa0, [2, 1, 2]),
     derOf(2, [1, ...key.slice(0, 8)]),
     SHA256_WITH_RSA,
     issuer === undefined ? name : nameOf([['CN', issuer]]),
-    derOf(SEQUENCE, timeOf(from), timeOf(from + days * DAY)),
+    derOf(TAGS.sequence, timeOf(from), timeOf(from + days * DAY)),
     name,
-    derOf(SEQUENCE, RSA, derOf(BITS, [0, ...key])),
+    derOf(TAGS.sequence, RSA, derOf(TAGS.bits, [0, ...key])),
     ...(names.length + usages.length > 0 || isAuthority ? [derOf(0xa3, extensionsOf(names, isAuthority, usages))] : []),
   )
-  return pemText('CERTIFICATE', derOf(SEQUENCE, body, SHA256_WITH_RSA, derOf(BITS, [0, ...key])))
+  return pemText('CERTIFICATE', derOf(TAGS.sequence, body, SHA256_WITH_RSA, derOf(TAGS.bits, [0, ...key])))
 }
 
 /** Encodes a certificate signing request as PEM. */
@@ -153,15 +147,17 @@ export function certificateRequestText({
   ...identity
 }: SubjectOptions & Pick<IssueOptions, 'key'> & Partial<Pick<IssueOptions, 'names'>>): string {
   const requested =
-    names.length > 0 ? [derOf(SEQUENCE, derOf(OBJECT, EXTENSION_REQUEST), derOf(SET, extensionsOf(names, false)))] : []
+    names.length > 0
+      ? [derOf(TAGS.sequence, derOf(TAGS.object, EXTENSION_REQUEST), derOf(TAGS.set, extensionsOf(names, false)))]
+      : []
   const body = derOf(
-    SEQUENCE,
+    TAGS.sequence,
     derOf(2, [0]),
     nameOf(subjectFor(identity)),
-    derOf(SEQUENCE, RSA, derOf(BITS, [0, ...key])),
+    derOf(TAGS.sequence, RSA, derOf(TAGS.bits, [0, ...key])),
     derOf(0xa0, ...requested),
   )
-  return pemText('CERTIFICATE REQUEST', derOf(SEQUENCE, body, SHA256_WITH_RSA, derOf(BITS, [0, ...key])))
+  return pemText('CERTIFICATE REQUEST', derOf(TAGS.sequence, body, SHA256_WITH_RSA, derOf(TAGS.bits, [0, ...key])))
 }
 
 const childrenOf = (value: DerValue | undefined): readonly DerValue[] => derValues(value?.bytes ?? [])
@@ -197,7 +193,7 @@ const namesIn = (extensions: DerValue | undefined): readonly string[] =>
 function timestampIn(value: DerValue | undefined): string {
   const digits = textOfUtf8(value?.bytes ?? [])
   const [, year, month, day, hour, minute, second] =
-    /^(\d{4})(\d{2})(\d{2})(\d{2})(\d{2})(\d{2})Z$/.exec(value?.tag === TIME ? `20${digits}` : digits) ?? []
+    /^(\d{4})(\d{2})(\d{2})(\d{2})(\d{2})(\d{2})Z$/.exec(value?.tag === TAGS.time ? `20${digits}` : digits) ?? []
   return year === undefined ? '' : `${year}-${month}-${day}T${hour}:${minute}:${second}Z`
 }
 
@@ -224,7 +220,7 @@ const KEY_BODY = /-----BEGIN [A-Z ]*PRIVATE KEY-----([^-]*)-----END/
 /** Whether a private key matches a certificate. Only RSA keys, which contain the public modulus, are checked. */
 function isKeyOf(keyText: string, certificate: string): boolean {
   const [algorithm, bits] = childrenOf(fieldsIn(certificate)[5])
-  if (!algorithm || !bits || derOf(SEQUENCE, algorithm.bytes).join() !== RSA.join()) return true
+  if (!algorithm || !bits || derOf(TAGS.sequence, algorithm.bytes).join() !== RSA.join()) return true
   const third = Math.floor(bits.bytes.length / 3)
   const key = decodeBase64(KEY_BODY.exec(keyText)?.[1]?.replaceAll(/\s/g, '') ?? '')
   return key.join().includes(bits.bytes.slice(third, 2 * third).join())
@@ -244,7 +240,7 @@ export function readCertificate(text: string): Certificate | undefined {
     organizations: attributeValues(attributes, 'O'),
     subject: attributes,
     issuer: attributeValues(subjectIn(issuer), 'CN').at(-1) ?? '',
-    isAuthority: extensionIn(extensions, CONSTRAINTS)[0]?.tag === BOOLEAN,
+    isAuthority: extensionIn(extensions, CONSTRAINTS)[0]?.tag === TAGS.boolean,
     names: namesIn(extensions),
     ...(usages.length > 0 && { usages }),
     from: from ?? '',

@@ -4,7 +4,18 @@
  * Upstream: ITU-T X.690
  */
 
-export const TAGS = { boolean: 1, integer: 2, bits: 3, bytes: 4, object: 6, sequence: 0x30, set: 0x31 } as const
+export const TAGS = {
+  boolean: 1,
+  integer: 2,
+  bits: 3,
+  bytes: 4,
+  object: 6,
+  text: 0x0c,
+  time: 0x17,
+  longTime: 0x18,
+  sequence: 0x30,
+  set: 0x31,
+} as const
 
 export interface DerValue {
   readonly tag: number
