@@ -2,15 +2,13 @@
 
 import { catchTemplateOrLimitError } from '../../../lang/go-template/errors.ts'
 import { getOrCompute, memoize, memoizeWithDependency } from '../../../std/cache.ts'
-import { stringifyJson } from '../../../std/int64.ts'
-import { jsonAtPath } from '../../../std/json-value.ts'
 import { cachedChart } from '../../load/charts/chart-cache.ts'
 import { isOtherValuesFile, mayDependOnOtherValuesFiles } from '../../load/charts/release-inputs.ts'
 import { referenceFinder } from '../../load/files/kustomize-references.ts'
 import { isChart, kustomizationFile } from '../../load/files/source-folders.ts'
 import type { Application } from '../../model/applications/application.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from '../../model/files/file-tree.ts'
-import { baseName, join, relative } from '../../model/files/paths.ts'
+import { join, relative } from '../../model/files/paths.ts'
 import { haveSameBytes } from '../../queries/same-data.ts'
 import { missingObjectCausesOf } from './unrendered.ts'
 
@@ -60,17 +58,9 @@ function sourcePathsOf({ application, files }: ApplicationInFiles): readonly str
 /** Many applications share a base or a chart. */
 const comparedPaths = memoizeWithDependency((_old: FileTree, _next: FileTree) => new Map<string, readonly string[]>())
 
-/** A HelmRelease has no `chartValues`. It names its values files itself, or leaves that to the HelmChart in its `chartRef`. */
-function mayBeFluxValuesFile({ chartValues, deployedBy }: Application, file: string): boolean {
-  if (chartValues) return false
-  const chart = jsonAtPath(deployedBy?.object, 'spec', 'chart')
-  return chart === undefined || stringifyJson(chart).includes(baseName(file))
-}
-
 /** Whether the file is in the folder of the application's chart, and only holds values that the chart itself cannot read. */
 function isUnreadByChart({ application, files }: ApplicationInFiles, file: string): boolean {
   const { type, path } = application
-  if (mayBeFluxValuesFile(application, file)) return false
   if (type !== 'helm' || !isChart(files, path) || !isOtherValuesFile(relative(path, file))) return false
   return catchTemplateOrLimitError(() => mayDependOnOtherValuesFiles(cachedChart(files, path))) === false
 }

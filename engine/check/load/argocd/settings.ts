@@ -102,7 +102,7 @@ interface SettingsInRepository {
   readonly settings: readonly LocatedField[]
 }
 
-/** Every Application asks for the settings. The input may have several repositories, and values files are relative to the root. */
+/** An Application asks for several settings. The input may have several repositories, and values files are relative to the root. */
 const latestDeclaredSettings = weakCache<RenderScope['declared'], SettingsInRepository>()
 
 function declaredSettings(scope: RenderScope): readonly LocatedField[] {

@@ -51,6 +51,8 @@ export interface FoundChart {
   readonly path: string
   /** The values of each of the `valuesFiles`, weakest first. */
   readonly layers: readonly ValuesLayer[]
+  /** The paths of the `valuesFiles`, including those that are missing. */
+  readonly valuesFiles: readonly string[]
   /** What Flux writes after the `+` in the version of the chart. */
   readonly versionMetadata?: string | undefined
 }
@@ -86,11 +88,12 @@ function withValuesFiles(
     [...specPath, 'valuesFile'],
     ...effectiveValuesFiles(owner, specPath).map((_, at) => [...specPath, 'valuesFiles', at]),
   ]
-  const findingsBefore = diagnostics.findings.length
-  const read = fields.flatMap((field) => {
+  const named = fields.flatMap((field) => {
     const name = optionalTextAt(owner, ...field)
-    if (name === undefined) return []
-    const file = pathInSource(root, name)
+    return name === undefined ? [] : [{ field, name, file: pathInSource(root, name) }]
+  })
+  const findingsBefore = diagnostics.findings.length
+  const read = named.flatMap(({ field, name, file }) => {
     if (!isFile(files, file)) {
       if (jsonAtPath(owner.object, ...specPath, 'ignoreMissingValuesFiles') !== true)
         diagnostics.findings.push(missingPathInSource(files, owner, field, root, name))
@@ -107,9 +110,10 @@ function withValuesFiles(
   })
   if (diagnostics.findings.length > findingsBefore) return undefined
   const defaults = join(path, 'values.yaml')
+  const valuesFiles = named.map(({ file }) => file)
   // Helm reads values.yaml itself. If the list does not start with it, it is emptied, so that only the listed files count.
-  if (read.length === 0 || read[0]!.file === defaults) return { files, path, layers: read.slice(1) }
-  return { files: isFolder(files, path) ? withFile(files, defaults, '') : files, path, layers: read }
+  if (read.length === 0 || read[0]!.file === defaults) return { files, path, valuesFiles, layers: read.slice(1) }
+  return { files: isFolder(files, path) ? withFile(files, defaults, '') : files, path, valuesFiles, layers: read }
 }
 
 /** The local copy of a chart that a HelmRepository serves. */
@@ -209,6 +213,7 @@ function chartInOciRepository(
     files: ociChartFiles(files, source, path),
     path,
     layers: [],
+    valuesFiles: [],
     versionMetadata: addsDigestToVersion ? shortSourceRevision(resolution) : undefined,
   }
 }
@@ -225,7 +230,7 @@ export function findChart(
   const reference = referenceAt(helmRelease, ['spec', 'chartRef'])
   if (reference.kind === 'ExternalArtifact') {
     const source = sourceFolder(scope, reference, '.', diagnostics)
-    return source && { files, path: source.root, layers: [] }
+    return source && { files, path: source.root, layers: [], valuesFiles: [] }
   }
   const source = requireSource(scope, reference, diagnostics)
   if (!source) return undefined

@@ -138,6 +138,7 @@ export function renderHelmRelease(helmRelease: FluxAppliedManifest, scope: Rende
   return renderedApplicationOf(helmRelease, diagnostics, {
     type: 'helm',
     ...(!isRemotePath(chart.path) && { path: chart.path }),
+    chartValues: { files: chart.valuesFiles, set: [] },
     manifests,
     delivery: delivery && { ...delivery, otherInputs: defaults },
     release: release && withPostProcessing(release, installed),
