@@ -3,7 +3,7 @@
  * the shell runs it in place of the stand-in, which would succeed. `true` always succeeds, so as a probe it need not wait for the stand-in.
  */
 import { parseScript } from '../../shell/parse.ts'
-import type { Pipeline, Script, Word } from '../../shell/syntax.ts'
+import type { Pipeline, Redirect, Script, Word } from '../../shell/syntax.ts'
 import { baseName } from '../file-tree.ts'
 
 const SHELLS = /^(?:ba|da|a)?sh$/
@@ -91,16 +91,55 @@ function shellCallOf([program = '', ...args]: readonly string[]): ShellCall | un
   return runsScript ? { options, text: args[scriptIndex] ?? '' } : undefined
 }
 
-const isTrivial = ([program = '', ...args]: readonly string[]): boolean =>
-  TRIVIAL_COMMANDS.includes(baseName(program)) || (program === 'exit' && args.join() === '0')
+/** Besides the trivial commands, these succeed in any image if they get no arguments. */
+const HARMLESS_COMMANDS: readonly string[] = ['ls', 'pwd', 'id', 'whoami', 'hostname', 'uname', 'env', 'ps']
 
-/** Whether a command succeeds without asking anything of the application, as `true` and `sh -c "echo ok"` do. */
+/** Opening a file or `/dev/tcp` may fail. */
+const mayFailToRedirect = ({ kind, target }: Redirect): boolean => kind !== '>&' && literalText(target) !== '/dev/null'
+
+/** Whether a command may fail. The program is '' if it needs expansion. */
+function mayFail([program = '', ...args]: readonly string[]): boolean {
+  const name = baseName(program)
+  return !TRIVIAL_COMMANDS.includes(name) && !(HARMLESS_COMMANDS.includes(name) && args.length === 0)
+}
+
+/** Follows all courses of the script at once. `mayHaveFailed` says whether the latest command has failed in any of them. */
+function scriptSucceeds(script: Script, options: readonly string[]): boolean {
+  // Unlike `scriptFails`, this must not overlook the option, so it stays on once it may be on.
+  let mayExitOnError = options.some((option) => EXIT_ON_ERROR.test(option))
+  let mayHaveFailed = false
+  for (const { pipelines } of script) {
+    for (const [index, { after, pipeline }] of pipelines.entries()) {
+      if (after === '||' && !mayHaveFailed) continue
+      // A compound command, such as `if`, may contain an `exit`.
+      if (!pipeline.commands.every(({ kind }) => kind === 'simple')) return false
+      const words = simpleCommandOf(pipeline)
+      const [program, ...args] = words
+      if (program !== undefined && DIVERTING_COMMANDS.includes(program)) return false
+      if (program === 'set') mayExitOnError ||= args.some((arg) => arg === '' || EXIT_ON_ERROR.test(arg))
+      const mayBeSkipped = after === '&&' && mayHaveFailed
+      if (program === 'exit') {
+        const mayExitWithError = args.length === 0 ? mayHaveFailed && after !== '&&' : args[0] !== '0'
+        if (mayExitWithError) return false
+        if (after === '') return true
+        mayHaveFailed = mayBeSkipped
+        continue
+      }
+      const redirects = pipeline.commands.flatMap((command) => ('redirects' in command ? command.redirects : []))
+      const mayFailHere = mayFail(words) || redirects.some(mayFailToRedirect)
+      if (mayFailHere && mayExitOnError && index === pipelines.length - 1) return false
+      mayHaveFailed = mayFailHere || mayBeSkipped
+    }
+  }
+  return !mayHaveFailed
+}
+
+/** Whether a command succeeds whatever the application does, as `true` and `sh -c "healthcheck || true"` do. */
 export function plainlySucceeds(argv: readonly string[]): boolean {
   const call = shellCallOf(argv)
-  if (!call) return isTrivial(argv)
+  if (!call) return !mayFail(argv)
   const parsed = parseScript(call.text)
-  if (!('script' in parsed) || UNCERTAIN_SYNTAX.test(call.text) || /[<>]/.test(call.text)) return false
-  return parsed.script.every(({ pipelines }) => pipelines.every(({ pipeline }) => isTrivial(simpleCommandOf(pipeline))))
+  return 'script' in parsed && scriptSucceeds(parsed.script, call.options)
 }
 
 /** @param programsEnd The container is meant to complete, so the programs that it runs are not servers. */

@@ -30,9 +30,18 @@ function requestOf(host: NodeHost): ProbedRequest | undefined {
   return probedHosts.some((name) => commandNamesHost(host.argv, name)) ? REQUEST_WITH_CALLS : probedRequestOf(host.argv)
 }
 
-/** The state is the result of a probe that waits for its response. */
-function startProbe(host: NodeHost): readonly [ProgramOutput | null, ProgramOutput] {
-  if (!isUp(host)) return [null, plainlySucceeds(host.argv) ? { exit: 0 } : STARTING]
+/** The state, which is the result of a probe that waits, and the output for now. */
+type ProbeStep = readonly [ProgramOutput | null, ProgramOutput]
+
+/** A command that cannot fail passes once it has slept. Any other is assumed to ask the application. */
+function probeWhileStarting(host: NodeHost): ProbeStep {
+  if (!plainlySucceeds(host.argv)) return [null, STARTING]
+  const time = sleepTimeOf(host)
+  return time > 0 ? [{ exit: 0 }, { wakeAt: host.now() + time }] : [null, { exit: 0 }]
+}
+
+function startProbe(host: NodeHost): ProbeStep {
+  if (!isUp(host)) return probeWhileStarting(host)
   const { ctx, podRecord, running } = host.nodeState()
   const request = ctx.machine.traffic && requestOf(host)
   if (!request) return [null, { exit: 0 }]
