@@ -40,6 +40,8 @@ export function leftOutFieldBehind(
     const overlaps = hasPathPrefix(path, blamed) || hasPathPrefix(blamed, path)
     if (overlaps) return true
     const isInOtherContainer = containerOf(blamed) !== undefined && containerOf(blamed) !== containerOf(path)
-    return !isInOtherContainer && blamed.some((step) => candidate.relatedFields.includes(step))
+    // A Pod is ready only when all its containers are, so one container can make up for the missing readiness probe of another.
+    const reaches = (field: string): boolean => !isInOtherContainer || field === 'readinessProbe'
+    return candidate.relatedFields.some((field) => reaches(field) && blamed.includes(field))
   })
 }
