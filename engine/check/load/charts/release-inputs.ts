@@ -14,28 +14,29 @@ import { sum } from '../../../std/lists.ts'
 import type { Release } from '../../model/applications/helm-release.ts'
 import type { ReadChart } from './chart-cache.ts'
 import type { ChartFiles } from './chart-files.ts'
+import { mayPrintContext } from './prints-context.ts'
 
 const READ_BY_HELM = /^(?:templates|crds|charts)\/|^(?:Chart|values|requirements)\.yaml$/
 
 /** Whether the file is YAML that Helm itself does not read. `name` is its path within the chart. */
 export const isOtherValuesFile = (name: string): boolean => /\.ya?ml$/.test(name) && !READ_BY_HELM.test(name)
 
-/** A function that prints all that a template is given, as in `toJson $` or `$ | toYaml`. */
-const PRINTS_CONTEXT = /\bto[A-Z]\w* +\$ *[|)}-]|\$ *\| *to[A-Z]/
-
 /** `.Files.Get "a"` or `index $ "Files"`. In the JSON of values, the quotes are escaped. */
 const NAMES_FILES = /\.Files\b|["`]Files\\?["`]/
 
 const NAMES_API_VERSIONS = /Capabilities(?!\.(?:Kube|Helm)Version)/
 
-const mayReadFiles = (text: string): boolean => NAMES_FILES.test(text) || PRINTS_CONTEXT.test(text)
+const mayReadFiles = (text: string): boolean => NAMES_FILES.test(text) || mayPrintContext(text)
 
-const mayReadApiVersions = (text: string): boolean => NAMES_API_VERSIONS.test(text) || PRINTS_CONTEXT.test(text)
+const mayReadApiVersions = (text: string): boolean => NAMES_API_VERSIONS.test(text) || mayPrintContext(text)
 
 /** The values as JSON. */
 export const textOfValues = memoize((values: ValueMap): string => stringifyJson(toJson(values)))
 
-/** Files or values below this size cannot fill the Secret of a release, which holds 1 MiB (see `helm/release-size.ts`). */
+/**
+ * The Secret of a release holds 1 MiB (see `helm/release-size.ts`). Files or values below this size can tip it over that limit only if the
+ * rendered objects already take most of it. `--base` overlooks that, as `docs/changes.md` says.
+ */
 const SMALL_TEXT_LENGTH = 250_000
 
 const isLarge = ({ files }: ReadChart): boolean =>
