@@ -134,7 +134,9 @@ describe('a file in the folder of a chart that no template reads', () => {
     const entries = await filledIndex('flux', files)
     const moved = { ...files, 'clusters/base/widget.yaml': `# One more line.\n${files['clusters/base/widget.yaml']}` }
     const after = edited('flux', moved, [['apps/settings/values-base.yaml', 1]])
-    await expectSameReports(moved, after, entries, '--static', '--verbose')
+    const { json } = await expectSameReports(moved, after, entries, '--static', '--verbose')
+    const tooLarge = json.accepted.filter(({ rule }) => rule === 'release-too-large')
+    expect(tooLarge).toMatchObject([{ file: 'new/clusters/base/widget.yaml', line: 9 }])
   })
 
   test('counts as a change if a HelmRelease takes values from it, and the chart does not render', async () => {

@@ -76,6 +76,7 @@ test('an empty cache adds no query to a change, a filled one saves its checks, a
   const isWork = (query) => /^(change|render) /.test(query)
   expect(reference.computed.filter(isWork)).toEqual(['render team-0/service-1', expect.stringMatching(/^change /)])
   expect(repeated.computed.filter(isWork)).toEqual([])
+  expect(repeated.computed.filter((query) => !reference.computed.includes(query))).toEqual([])
 })
 
 test('with renderAll, a key that loses its only use in one environment is reported in the other', () => {

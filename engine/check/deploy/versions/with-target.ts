@@ -54,7 +54,10 @@ const leftOutMessage = ({ minor, isNewerThanKnown }: TargetCluster): string =>
     ? LEFT_OUT_OF_UNCHECKED
     : `Kubernetes ${minorText(minor)} has this and ${minorText(SIMULATED_MINOR)} does not. It was checked against the schema, and left out of the simulation.`
 
-/** An empty value that a newer server has filled in causes no harm, unless the probe or hook around it had to go too. */
+/**
+ * Returns the left-out field if its absence may cause harm in the simulation. An empty value that a newer server has filled in cannot.
+ * If the whole probe or hook around the field had to go too, other fields may get the blame for that, so they are listed as related.
+ */
 function asPossibleCause(
   manifest: Manifest,
   simulated: JsonObject | undefined,

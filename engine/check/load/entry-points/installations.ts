@@ -4,8 +4,9 @@
  * under which less fails to build is used.
  *
  * Most wrong readings already fail in their outlines, for example because they enable an application that has no values file for the
- * environment. So the outlines are compared first, and only a tie is decided by the charts that they defer. With `--base`, those are only
- * the charts that the change reaches, because the name of one file must not make it render all of them.
+ * environment. So the outlines are compared first, and only a tie is decided by the charts that they defer. With `--base`, only the charts
+ * that the change reaches decide a tie. Otherwise any repository with a `values-base.yaml` would have to be rendered in full for each change.
+ * The comparison of outlines may take applications from the index, even without `--base`.
  */
 
 import { evictableLazy, lazy } from '../../../std/cache.ts'

@@ -38,7 +38,8 @@ const fixedNamesWithOwnValues = (release: RenderedRelease, other: OtherRelease):
 export function chartFindings(application: Application): readonly Finding[] {
   const { release, delivery, manifests, indexed } = application
   if (!release) return []
-  // An application from the index is unchanged, so it is checked without its objects. Only the first and the last rule then apply.
+  // An unchanged application is checked without its objects, so only `undefinedNameFindings` and `storedReleaseFindings` apply, and the
+  // index has their result. If an application from the index does come with its objects, all rules run.
   if (indexed && manifests.length === 0) return indexed.chartFindings
   const other = otherReleaseOf(release)
   return [
