@@ -13,6 +13,7 @@ import { collectGarbageSooner } from '../process/tune-v8.ts'
 import { type Claims, canShare, claimedCount, close, newClaims, reach } from './claims.ts'
 import type { Jobs } from './flags.ts'
 import { type Lanes, newLanes, queueOf } from './queue.ts'
+import { shareTasks } from './tasks.ts'
 import { failureWarning, newWorkers, type Workers } from './workers.ts'
 
 export interface PoolOptions {
@@ -38,9 +39,6 @@ const MIN_ELAPSED: Millis = 1000
 
 /** A worker loads the code and the input, and compiles again. It is started if the remaining work is this many times the start-up. */
 const PAYBACK = 3
-
-/** A worker that runs out of memory cannot say so. It is given up after this time without any message. */
-const PATIENCE: Millis = 120_000
 
 /**
  * Each worker holds its own copy of the loaded input, and a thread's peak is about four times that. From this size on, applications are
@@ -81,6 +79,11 @@ function startIfWorthwhile({ options: { jobs }, claims, workers, current, startU
     workers.start(Math.min(jobs.count - 1, left))
 }
 
+/** One worker is enough for a head start. The others follow once the first results have shown that they pay. */
+function startEarly({ options: { jobs }, workers }: State): void {
+  if (jobs.count > 1 && (jobs.isExplicit || retainedBytes() <= LARGE_INPUT_BYTES)) workers.start(1)
+}
+
 function deadlineOf({ time }: PoolOptions, timeShares: number | undefined, now: Millis): Millis {
   return time === undefined || timeShares === undefined ? Number.POSITIVE_INFINITY : now + (time - now) / timeShares
 }
@@ -110,7 +113,7 @@ function* sharedResults<Result>(state: State, batch: Batch<Result>): Generator<r
     }
     if (wanted > 0 && performance.now() >= deadline) end = Math.min(end, queue.endSoon())
     const claimed = queue.claim()
-    if (claimed >= end && (wanted >= end || workers.wait(PATIENCE))) continue
+    if (claimed >= end && (wanted >= end || workers.wait())) continue
     startIfWorthwhile(state)
     const index = claimed < end ? claimed : wanted
     ready.set(index, compute(index))
@@ -128,12 +131,15 @@ export function withPool<Result>(options: PoolOptions, work: (pool: Pool) => Res
   const endsAt = time === undefined ? undefined : performance.timeOrigin + time
   const workers = newWorkers(argv, { claims, lanes, stdin, imageFacts, snapshot, wholeChecksFrom, endsAt })
   const state: State = { options, claims, lanes, workers }
+  let taskLists = 0
   let result: Result
   let error: string | undefined
   try {
     result = work({
       wholeChecksFrom,
       results: (batch) => (canShare(batch.id) ? sharedResults(state, batch) : IN_ORDER.results(batch)),
+      shareTasks: (list) => shareTasks(workers, -++taskLists, list),
+      expectSlowWork: () => startEarly(state),
       isOutOfTime: () => time !== undefined && performance.now() >= time,
       poll: () => startIfWorthwhile(state),
     })

@@ -10,6 +10,7 @@ import type { ImageFacts } from '../../engine/check/model/applications/image-fac
 import type { Batch, Executor } from '../../engine/check/model/executor.ts'
 import { type Claims, isClosed } from './claims.ts'
 import { type Lanes, queueOf } from './queue.ts'
+import { serveTasks } from './tasks.ts'
 
 export interface WorkerThreadData {
   readonly isKubefoldWorker: true
@@ -17,6 +18,8 @@ export interface WorkerThreadData {
   readonly lanes: Lanes | undefined
   /** Incremented after each message, so that the main thread can wait for one. */
   readonly sent: Int32Array
+  /** Incremented after the main thread has sent tasks, so that this thread can wait for them. */
+  readonly posted: Int32Array
   readonly port: MessagePort
   readonly stdin: Uint8Array | undefined
   /** Only the main thread asks the registries. */
@@ -65,6 +68,8 @@ export async function runWorkerThread(
       wholeChecksFrom: data.wholeChecksFrom,
       isDone: (id) => isClosed(data.claims, id),
       isOutOfTime: () => Date.now() >= (data.endsAt ?? Number.POSITIVE_INFINITY),
+      serveTasks: (performerFor) =>
+        serveTasks(data, performerFor, (id, index, result) => send(data, { id, index, result })),
       results(batch) {
         computeClaimed(data, batch)
         return []

@@ -1,6 +1,6 @@
 /**
- * Spreads `kubefold risks` over worker threads and shards. They perform only experiments. The main thread, or `kubefold merge`, ranks the
- * results and tries the fixes.
+ * Spreads `kubefold risks` over worker threads and shards. They perform the experiments. The main thread, or `kubefold merge`, ranks the
+ * results and chooses the fixes to try. Worker threads then help with the runs of those trials.
  */
 
 import type { Executor } from '../../engine/check/model/executor.ts'

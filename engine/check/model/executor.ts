@@ -26,9 +26,32 @@ export interface Batch<Result> {
   readonly timeShares?: number
 }
 
+/**
+ * Independent work that follows from the results of a batch. Only the main thread has all of those results, so no other thread could list
+ * this work. Each task is therefore plain data, which can be sent to a worker. Shards get no tasks.
+ */
+export interface TaskList<Task, Result> {
+  /** The id of that batch. */
+  readonly batch: number
+  readonly tasks: readonly Task[]
+  /** Depends only on the task, and returns plain data. */
+  readonly perform: (task: Task) => Result
+  /** Called once for each task, in any order. */
+  readonly onResult: (task: Task, result: Result) => void
+}
+
+/** How a worker gets the `perform` of the lists that follow a batch. */
+export type TaskPerformerFor<Task, Result> = (batch: number) => TaskList<Task, Result>['perform']
+
 export interface Executor {
   /** The results with their indexes, in ascending order. A shard, a worker thread or a time budget leaves some out. */
   readonly results: <Result>(batch: Batch<Result>) => Iterable<readonly [number, Result]>
+  /** Performs the tasks with the help of the workers that are in `serveTasks`. */
+  readonly shareTasks?: <Task, Result>(list: TaskList<Task, Result>) => void
+  /** A worker calls it after its last batch. It does not return. */
+  readonly serveTasks?: <Task, Result>(performerFor: TaskPerformerFor<Task, Result>) => never
+  /** Says that slow batches will follow, so that a worker can start while this thread still prepares them. */
+  readonly expectSlowWork?: () => void
   /** True if no result of the batch is needed any more, so it need not be prepared. */
   readonly isDone?: (id: number) => boolean
   /** True once the whole time budget is used, so that an item which is itself a search can end early. */
@@ -73,6 +96,11 @@ export const inOrderUntil = (isOutOfTime: () => boolean, onCut?: () => void): Ex
 /** Undefined if the time budget ended before `work` did. */
 export const inTime = <Result>(executor: Executor | undefined, work: () => Result): Result | undefined =>
   executor?.interruptibly ? executor.interruptibly(work) : work()
+
+export function performTasks<Task, Result>(executor: Executor | undefined, list: TaskList<Task, Result>): void {
+  if (executor?.shareTasks) executor.shareTasks(list)
+  else for (const task of list.tasks) list.onResult(task, list.perform(task))
+}
 
 /** Like `items.map(compute)`. */
 export function mapWith<Item, Result>(

@@ -26,7 +26,10 @@ export interface RiskChange {
 
 export interface RiskOptions
   extends RunOptions,
-    Pick<RiskSearch, 'traces' | 'showsAll' | 'skipsFixTrials' | 'triesOnlyPatches' | 'onRisk' | 'families'> {
+    Pick<
+      RiskSearch,
+      'traces' | 'showsAll' | 'skipsFixTrials' | 'triesOnlyPatches' | 'onRisk' | 'onRanked' | 'families'
+    > {
   /** `--application` */
   readonly applicationName?: string | undefined
   /** Repeats one search of an earlier run: that of the group which has the application with this name. */

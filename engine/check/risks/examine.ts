@@ -13,8 +13,8 @@ import { canonicalRule } from '../rules/registry.ts'
 import type { ApplyExceptions, GroupFindings } from './gate/exceptions.ts'
 import { untestedFindings } from './gate/untested.ts'
 import { oldRevisionOf, seenHarmOf } from './old-revision.ts'
-import { type Blamed, groupsOf } from './rank/groups.ts'
-import { blamedIn } from './rank/risks.ts'
+import { type Blamed, groupsOf, shownGroups } from './rank/groups.ts'
+import { blamedIn, riskOf } from './rank/risks.ts'
 import { type FoundRisks, performAll, planWithinLimits, type RiskSearch, rankAndFix } from './search-risks.ts'
 import { tabulate } from './table.ts'
 
@@ -83,6 +83,7 @@ export function examine(
   const isOld = ({ experiment, symptom, suspect }: Blamed): boolean =>
     old?.hasHarm(seenHarmOf(outcomes.get(experiment)!.result, symptom, suspect)) === true
   let risks = triage(blamedIn(model, outcomes), accept, isOld)
+  search.onRanked?.(shownGroups(groupsOf(risks.open), search.showsAll).map((group) => riskOf(group, outcomes)))
   // A search that the time has cut short says so itself.
   const isCutShort = outcomes.size < plan.experiments.length
   const gaps = isCutShort

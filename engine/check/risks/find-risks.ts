@@ -1,9 +1,10 @@
 /** The top level of `kubefold risks`. It examines each application of the input, and applies the user's exceptions to the risks. */
 
-import { unique } from '../../std/lists.ts'
+import { sum, unique } from '../../std/lists.ts'
 import { type Application, leavesInputUnread } from '../model/applications/application.ts'
 import type { FileTree } from '../model/files/file-tree.ts'
 import { NOT_TESTED_RULE } from '../model/findings/risk-rule.ts'
+import { indexManifests } from '../model/objects/inventory.ts'
 import type { Secrets } from '../model/objects/secrets.ts'
 import type { RiskReport } from '../model/risks/risk-report.ts'
 import type { RiskRun } from '../model/risks/risk-run.ts'
@@ -12,7 +13,9 @@ import { applicationFlagValue, hasWorkload } from './choose.ts'
 import { type Examinations, examinationsOf, type RiskOptions } from './examinations.ts'
 import { examine } from './examine.ts'
 import { exceptionsOf, type GroupFindings } from './gate/exceptions.ts'
-import { type FoundRisks, performAll, planWithinLimits } from './search-risks.ts'
+import type { Plan } from './plan.ts'
+import { type FoundRisks, performAll, planWithinLimits, type RiskSearch } from './search-risks.ts'
+import { trialRunPerformer } from './trials/trial-runs.ts'
 
 export type { RiskOptions }
 
@@ -61,9 +64,16 @@ function withInput(found: FoundRisks & GroupFindings, input: Examinations, isFir
 const knowsAllRisks = ({ untriedExperiments, findings, untested = [], accepted = [] }: RiskReport): boolean =>
   untriedExperiments + findings.length + untested.length === 0 && !accepted.some(({ rule }) => rule === NOT_TESTED_RULE)
 
+/** From this many workloads on, the experiments take several times as long as the start of a thread. */
+const MANY_WORKLOADS = 5
+
+const workloadCountOf = ({ examinations }: Examinations): number =>
+  sum(examinations.map(({ search }) => indexManifests(search.inputs.manifests).workloads.length))
+
 function examineAll(files: FileTree, options: RiskOptions, limit: number): AllRisks {
   const input = examinationsOf(files, options)
   const { revision, examinations, secrets } = input
+  if (workloadCountOf(input) >= MANY_WORKLOADS) options.executor?.expectSlowWork?.()
   const applyExceptions = exceptionsOf(files, options, revision.applications)
   const found: (FoundRisks & GroupFindings)[] = []
   const waiting: ReturnType<typeof examine>[] = []
@@ -103,14 +113,27 @@ export const findAllRisks = (files: FileTree, options: RiskOptions): AllRisks =>
 export const findRisks = (files: FileTree, options: RiskOptions): ExaminedRisks =>
   examineAll(files, options, 1).searches[0]!
 
-/** The work of a worker thread or a shard. It sees only some results, so it cannot know whether those of the base are needed. */
+/**
+ * The work of a worker thread or a shard. It sees only some results, so it cannot know whether those of the base are needed. After the
+ * experiments, a worker helps with the trials of fixes that the main thread asks for.
+ */
 export function performExperiments(files: FileTree, options: RiskOptions): void {
   const { executor } = options
   const searches = examinationsOf(files, { ...options, onRisk: undefined }).examinations.flatMap(
     ({ search, oldSearch }) => (oldSearch ? [search, oldSearch] : [search]),
   )
+  // A plan holds deployed clusters, so only the latest is kept.
+  let latest: { readonly search: RiskSearch; readonly plan: Plan } | undefined
+  const planOf = (search: RiskSearch): Plan => {
+    if (latest?.search !== search) latest = { search, plan: planWithinLimits(search).plan }
+    return latest.plan
+  }
   for (const [index, search] of searches.entries()) {
     if (index > 0 && executor?.isOutOfTime?.()) return
-    if (!executor?.isDone?.(search.batch!)) performAll(search, planWithinLimits(search).plan)
+    if (!executor?.isDone?.(search.batch!)) performAll(search, planOf(search))
   }
+  executor?.serveTasks?.((batch) => {
+    const search = searches.find((one) => one.batch === batch)!
+    return trialRunPerformer(search, planOf(search).experiments)
+  })
 }

@@ -34,14 +34,14 @@ import { fixTrier, type TrialOptions } from './trials/trials.ts'
 export interface RiskSearch extends ModelRequest, PlanOptions, TrialOptions {
   /** The path of the application. */
   readonly path: string
-  /** The id under which the executor gets its experiments. */
-  readonly batch?: number
   readonly skippedRemedies?: readonly RemedyName[] | undefined
   /** Shows every risk, and tries its fix. */
   readonly showsAll?: boolean | undefined
   readonly onProgress?: ((text: string) => void) | undefined
   /** Gets each kind of certain risk when it is first seen, before its fix is tried. */
   readonly onRisk?: ((risk: Risk) => void) | undefined
+  /** Gets the risks that the report would show if no trial changed them, once all experiments have run. */
+  readonly onRanked?: ((risks: readonly Risk[]) => void) | undefined
 }
 
 export interface FoundRisks {

@@ -117,7 +117,7 @@ function scriptSucceeds(script: Script, options: readonly string[]): boolean {
       const [program, ...args] = words
       if (program !== undefined && DIVERTING_COMMANDS.includes(program)) return false
       if (program === 'set') mayExitOnError ||= args.some((arg) => arg === '' || EXIT_ON_ERROR.test(arg))
-      const mayBeSkipped = after === '&&' && mayHaveFailed
+      const mayBeSkipped: boolean = after === '&&' && mayHaveFailed
       if (program === 'exit') {
         const mayExitWithError = args.length === 0 ? mayHaveFailed && after !== '&&' : args[0] !== '0'
         if (mayExitWithError) return false

@@ -20,7 +20,7 @@ import type { WatchedHarm } from '../run/watched-harm.ts'
 import type { Measured, MeasuredHarm } from './judge.ts'
 
 /** It names its manifest by the index, because a manifest has functions. */
-type PlainChange = (Omit<FieldChange, 'target'> | Omit<ObjectAddition, 'beside'>) & { readonly manifest: number }
+export type PlainChange = (Omit<FieldChange, 'target'> | Omit<ObjectAddition, 'beside'>) & { readonly manifest: number }
 
 type Plain<Edit> = Omit<Edit, 'changes' | 'remedies'> & { readonly changes: readonly PlainChange[] }
 
@@ -67,11 +67,14 @@ export function measuredIn({ harms, doubt, undoubted = [], recorded }: Observed)
   }
 }
 
-function plainChange(change: ObjectChange, manifests: readonly Manifest[]): PlainChange {
+export function plainChange(change: ObjectChange, manifests: readonly Manifest[]): PlainChange {
   if (change.type === 'add') return { type: 'add', object: change.object, manifest: manifests.indexOf(change.beside) }
   const { target, ...field } = change
   return { ...field, manifest: manifests.indexOf(target) }
 }
+
+export const changeFromPlain = ({ manifest, ...change }: PlainChange, manifests: readonly Manifest[]): ObjectChange =>
+  change.type === 'add' ? { ...change, beside: manifests[manifest]! } : { ...change, target: manifests[manifest]! }
 
 function evidenceOf(
   { experiment, manifests }: PlannedExperiment,
@@ -109,9 +112,7 @@ export function candidatesIn(
   manifests: readonly Manifest[],
 ): readonly Candidate[] {
   const changesOf = ({ changes }: Plain<unknown>): readonly ObjectChange[] =>
-    changes.map(({ manifest, ...change }) =>
-      change.type === 'add' ? { ...change, beside: manifests[manifest]! } : { ...change, target: manifests[manifest]! },
-    )
+    changes.map((change) => changeFromPlain(change, manifests))
   return candidates
     .filter((one) => one.watch === watch)
     .map(({ suspect, fix, remedies }) => ({

@@ -11,10 +11,11 @@ function tried(
   const attempts = Object.entries(fixes).map(([subject, own]) => ({ subject, fixes: own }))
   const passed = tryTogether(attempts, {
     patchKey: (fix, all) => all.filter((one) => one[0] === fix[0]).join(),
-    deploy: (deployed) => (symptom) => {
-      runs.push(`${symptom} ${deployed}`)
-      return judge(symptom, deployed)
-    },
+    judge: (setups) =>
+      setups.map(({ subject, fixes: deployed }) => {
+        runs.push(`${subject} ${deployed}`)
+        return judge(subject, deployed)
+      }),
   })
   return { runs, passed: passed.map((one) => one.fixes[0]) }
 }

@@ -12,9 +12,15 @@ export interface Attempt<Subject, Fix> {
   readonly passedWith?: string
 }
 
+/** The experiment of a subject, with these fixes deployed. */
+export interface Setup<Subject, Fix> {
+  readonly subject: Subject
+  readonly fixes: readonly Fix[]
+}
+
 export interface Laboratory<Subject, Fix> {
-  /** Returns the function that runs the experiment of a subject with these fixes. That gives undefined if there is no time left. */
-  readonly deploy: (fixes: readonly Fix[]) => (subject: Subject) => TrialVerdict | undefined
+  /** Returns a verdict for each setup, or undefined if there was no time left for it. They are independent, so they may run side by side. */
+  readonly judge: (setups: readonly Setup<Subject, Fix>[]) => readonly (TrialVerdict | undefined)[]
   /** Identifies the patch that the workload of `fix` gets from `all`. */
   readonly patchKey: (fix: Fix, all: readonly Fix[]) => string
 }
@@ -36,15 +42,15 @@ function confirmedAmong<Subject, Fix>(
 function playRound<Subject, Fix>(
   attempts: Attempts<Subject, Fix>,
   due: Attempts<Subject, Fix>,
-  { deploy, patchKey }: Laboratory<Subject, Fix>,
+  { judge, patchKey }: Laboratory<Subject, Fix>,
 ): Attempts<Subject, Fix> {
   const all = currentFixes(attempts)
-  const run = deploy(all)
-  const verdicts = new Map(due.map((one) => [one, run(one.subject)]))
+  const together = judge(due.map(({ subject }) => ({ subject, fixes: all })))
+  const verdicts = new Map(due.map((one, index) => [one, together[index]]))
   const harmed = due.filter((one) => verdicts.get(one) === 'harms')
   // One harmful fix can spoil the runs of all, so a fix that passes alone stays. If all of them pass alone, the last gives way.
-  const innocent =
-    all.length > 1 ? harmed.filter(({ subject, fixes }) => deploy(fixes.slice(0, 1))(subject) === 'cures') : []
+  const alone = all.length > 1 ? judge(harmed.map(({ subject, fixes }) => ({ subject, fixes: fixes.slice(0, 1) }))) : []
+  const innocent = harmed.filter((_one, index) => alone[index] === 'cures')
   const hasCulprit = due.some((one) => verdicts.get(one) !== 'cures' && !innocent.includes(one))
   const spared = hasCulprit ? innocent : innocent.slice(0, -1)
   return attempts.flatMap((one): Attempts<Subject, Fix> => {

@@ -5,22 +5,19 @@
 
 import type { JsonObject } from '../../../std/json-value.ts'
 import { fairTrial, requiredEffects, type TrialRun } from '../../checks/advice/fair-trial.ts'
-import { type GeneratedCheckOptions, type PrepareCheck, preparerFor } from '../../checks/generated-checks.ts'
-import { withChanges } from '../../fixes/patch/with-changes.ts'
-import type { ObjectChange } from '../../model/applications/remedy.ts'
-import { type Executor, inTime } from '../../model/executor.ts'
+import { inTime } from '../../model/executor.ts'
 import { kindOf } from '../../model/objects/identity.ts'
-import type { Manifest } from '../../model/objects/manifest.ts'
 import type { Secrets } from '../../model/objects/secrets.ts'
 import type { Harm, RiskCondition } from '../../model/risks/risk-report.ts'
 import { remediesOfFix } from '../experiment/suspects/fixes.ts'
 import { expectationOf, failedRequestsAtMost, setupWith, specOf } from '../run/check-spec.ts'
-import { observePlanned, type PlannedExperiment, type Symptom } from '../run/outcome.ts'
+import type { PlannedExperiment, Symptom } from '../run/outcome.ts'
 import { savedWatchOf } from '../run/saved-watch.ts'
-import { type Candidate, candidatesIn, measuredIn, type OutcomeWithEvidence, performWithEvidence } from './evidence.ts'
+import { type Candidate, candidatesIn, type OutcomeWithEvidence, performWithEvidence } from './evidence.ts'
 import { failedIn, judgeTrial, type Measured, type TrialVerdict } from './judge.ts'
 import { changesOfPatches, deploymentWarningOf, patchesOf, patchKey, type WorkloadFix } from './patches.ts'
-import { type Attempt, type Laboratory, tryTogether } from './rounds.ts'
+import { type Attempt, type Laboratory, type Setup, tryTogether } from './rounds.ts'
+import { type RunTrials, type TrialRunOptions, trialRunner } from './trial-runs.ts'
 
 export interface Trial {
   /** The `spec` of a Check that is broken now, and that holds with the fix. */
@@ -50,9 +47,8 @@ type Group = readonly {
 /** Tries the symptoms that it has not seen before, and returns the results of all its calls. */
 export type TryFixes = (ranked: readonly Group[], shown: readonly Group[]) => Trials
 
-export interface TrialOptions extends GeneratedCheckOptions {
+export interface TrialOptions extends TrialRunOptions {
   readonly secrets: Secrets
-  readonly executor?: Executor | undefined
   /** For a caller that needs only the risks. */
   readonly skipsFixTrials?: boolean | undefined
   /** Leaves out the fixes that `--fix` would not write. */
@@ -114,26 +110,6 @@ function subjectOf({ experiment, symptom, condition }: Group[number], context: T
   }
 }
 
-/** Gives undefined if there is no time left. */
-type RunExperiment = (planned: PlannedExperiment) => Measured | undefined
-
-function runnerWith({ options, onRun }: TrialContext, changes: readonly ObjectChange[], seed: number): RunExperiment {
-  const byPart = new Map<readonly Manifest[], PrepareCheck>()
-  // One experiment may show several symptoms.
-  const runs = new Map<PlannedExperiment, Measured>()
-  return (planned) => {
-    const { manifests } = planned
-    if (runs.has(planned)) return runs.get(planned)
-    if (!byPart.has(manifests))
-      byPart.set(manifests, preparerFor({ ...options, seed }, withChanges(manifests, changes)))
-    const observed = ifTimeAllows(options, () => observePlanned({ ...planned, prepare: byPart.get(manifests)! }))
-    if (!observed) return undefined
-    onRun()
-    runs.set(planned, measuredIn(observed))
-    return runs.get(planned)
-  }
-}
-
 function verdictOn({ planned, symptom, before }: TrialSubject, after: Measured): TrialVerdict {
   const awaiting = planned.experiment.watches.flatMap((one, index) =>
     'awaitsOperation' in one && one.awaitsOperation ? index : [],
@@ -141,33 +117,43 @@ function verdictOn({ planned, symptom, before }: TrialSubject, after: Measured):
   return judgeTrial(before, after, symptom.watch, awaiting)
 }
 
-const laboratoryOf = (context: TrialContext): Laboratory<TrialSubject, Fix> => ({
-  patchKey,
-  deploy(fixes) {
-    const changes = changesOfPatches(fixes)
-    const runners: RunExperiment[] = []
-    const measure = ({ planned }: TrialSubject, offset: number): Measured | undefined => {
-      runners[offset] ??= runnerWith(context, changes, context.options.seed + offset)
-      return runners[offset](planned)
-    }
-    return (subject) => {
-      const after = measure(subject, 0)
-      if (!after) return undefined
-      subject.after = after
-      const verdict = verdictOn(subject, after)
-      if (verdict !== 'cures') return verdict
-      // One experiment acts on many workloads, and the others have trials of their own.
-      const own = [...subject.writable, ...subject.others].filter((fix) => fixes.includes(fix))
-      const effects = subject.before.effects.filter(({ object }) => own.some((fix) => fix.object === object))
-      // With another seed, a step may hit other workloads too, whose harm says nothing against this fix.
-      const runWith = (offset: number): TrialRun => {
-        const run = measure(subject, offset)
-        return { type: run && verdictOn(subject, run) === 'cures' ? 'passed' : 'unknown', effects: run?.effects ?? [] }
-      }
-      return fairTrial(() => requiredEffects(effects, changes, []), runWith).type === 'passed' ? 'cures' : 'fails'
-    }
-  },
-})
+/** The first run of a trial decides, unless it has missed a workload that it should have hit. Other seeds are tried then. */
+function fairVerdict({ subject, fixes }: Setup<TrialSubject, Fix>, after: Measured, run: RunTrials): TrialVerdict {
+  const verdict = verdictOn(subject, after)
+  if (verdict !== 'cures') return verdict
+  const changes = changesOfPatches(fixes)
+  // One experiment acts on many workloads, and the others have trials of their own.
+  const own = [...subject.writable, ...subject.others].filter((fix) => fixes.includes(fix))
+  const effects = subject.before.effects.filter(({ object }) => own.some((fix) => fix.object === object))
+  // With another seed, a step may hit other workloads too, whose harm says nothing against this fix.
+  const runWith = (seedOffset: number): TrialRun => {
+    const [measured] = run([{ planned: subject.planned, changes, seedOffset }])
+    const isCured = measured && verdictOn(subject, measured) === 'cures'
+    return { type: isCured ? 'passed' : 'unknown', effects: measured?.effects ?? [] }
+  }
+  return fairTrial(() => requiredEffects(effects, changes, []), runWith).type === 'passed' ? 'cures' : 'fails'
+}
+
+function laboratoryOf({ options, experiments, onRun }: TrialContext): Laboratory<TrialSubject, Fix> {
+  const run = trialRunner(options, experiments, onRun)
+  return {
+    patchKey,
+    judge(setups) {
+      const firstRuns = run(
+        setups.map(({ subject, fixes }) => ({
+          planned: subject.planned,
+          changes: changesOfPatches(fixes),
+          seedOffset: 0,
+        })),
+      )
+      return setups.map((setup, index) => {
+        const after = firstRuns[index]
+        if (after) setup.subject.after = after
+        return after && fairVerdict(setup, after, run)
+      })
+    },
+  }
+}
 
 /** If requests also fail with the fix, the limit lies between the two counts. */
 function savedSpec({ planned, symptom: { watch }, before }: TrialSubject, after?: Measured): JsonObject {
