@@ -18,6 +18,7 @@ import { printable, withoutWorkflowCommand } from '../process/printable.ts'
 import { startProgress } from '../process/progress.ts'
 import { deadlineAfter, searchBefore } from './deadline.ts'
 import { argvOf, asCheckArgs } from './flags.ts'
+import { startPreview } from './preview.ts'
 
 export type Options = RiskOptions & Input & { readonly deadline?: Millis | undefined }
 
@@ -62,13 +63,14 @@ export const risksPoolOptions = (args: ParsedArgs, options: Options): PoolOption
 
 export const resolved = (options: Options): RiskOptions => ({ ...options, ...resolvedOptions(options.files, options) })
 
-/** Only the first risk is announced, because the report follows with all of them in their order. */
+/** Only the first risk is announced for good, because the report follows with all of them in their order. */
 export function withProgress<Result extends object>(
   search: (files: FileTree, options: RiskOptions) => Result,
   options: Options,
   poll?: () => void,
 ): Result {
   const progress = startProgress()
+  const preview = startPreview()
   let hasRisk = false
   const onRisk = (risk: Risk): void => {
     if (hasRisk) return
@@ -76,16 +78,23 @@ export function withProgress<Result extends object>(
     progress.end()
     console.error(withoutWorkflowCommand(printable(`First risk found: ${riskSentence(risk)}`)))
   }
+  const onRanked = (risks: readonly Risk[]): void => {
+    // An announcement below the preview would be erased with it.
+    hasRisk ||= risks.length > 0 && process.stderr.isTTY
+    progress.end()
+    preview.add(risks)
+  }
   const onProgress = (text: string): void => {
     poll?.()
     progress.update(() => printable(text))
   }
   try {
     return searchBefore(options.deadline, options.executor ?? IN_ORDER, (executor) =>
-      search(options.files, { onRisk, ...resolved(options), executor, onProgress }),
+      search(options.files, { onRisk, onRanked, ...resolved(options), executor, onProgress }),
     )
   } finally {
     progress.end()
+    preview.erase()
   }
 }
 
