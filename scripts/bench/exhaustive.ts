@@ -20,6 +20,7 @@ import type { CheckResult } from '../../engine/check/model/results/check-result.
 import { type Bound, exhaustiveCheck, exhaustiveManifests } from '../../tests/bench/exhaustive.ts'
 import { exhaustiveGalleryCheck, galleryCases } from '../../tests/exhaustive/gallery-checks.ts'
 import { cpuSeconds, inputFile, installedCommand, timedRun } from './check.ts'
+import { goalAgainstBefore } from './command.ts'
 import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
 
 const REPLICAS = 3
@@ -158,6 +159,11 @@ export const EXHAUSTIVE_GOALS: readonly Goal[] = [
     stretch: 5,
     measure: async ({ rounds }, onProgress) => ratioOf(rollout(ONE_FAULT), plainRollout(), rounds, onProgress),
   },
+  goalAgainstBefore(
+    { name: 'exhaustive-cost', title: 'the same search against --before', better: 'lower', must: 0.6, stretch: 0.5 },
+    () => ['check', inputFile('exhaustive-check.yaml', exhaustiveCheck(ONE_FAULT)), '--no-cache'],
+    { mustPass: true },
+  ),
   {
     ...cost,
     name: 'exhaustive-two',

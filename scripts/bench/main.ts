@@ -90,7 +90,7 @@ ${GOALS.map(({ name, title }) => `  ${name.padEnd(23)}${title}`).join('\n')}
 
 For the repo- goals (the watch goals take only --applications):
   --applications N       the size of the generated repository, in up to ${FULL_SIZE.environments} environments; default ${FULL_SIZE.applications}
-  --repository DIR       measure a copy of this repository instead
+  --repository DIR       measure a copy of this repository instead; for risks-shown and risks-fixed, these manifests
   --edit 'FILE|OLD|NEW'  its change: NEW replaces the first OLD. {n} in NEW is 1, and 2 for the new change
 
 static and check need kube-score on PATH, and candidate needs helm. large-cluster needs floor.mjs and small-cluster needs

@@ -1,5 +1,8 @@
 /** The benchmark goals of `kubefold risks`, on the Tea Shop and on copies of a shop that has the shape of Online Boutique. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { join } from 'node:path'
+import { PREVIEW_HEADING } from '../../cli/risks/preview.ts'
 import { type Command, compare, installedCommand, manifestFile, timedRun } from './check.ts'
 import type { Goal, Measured, OnProgress, Settings } from './goal.ts'
 
@@ -40,6 +43,47 @@ async function experimentCost({ before, rounds }: Settings, onProgress: OnProgre
   }
 }
 
+/** Lets the command take its standard error for a terminal, so that it shows the risks before it tries their fixes. */
+const AS_TERMINAL = 'data:text/javascript,process.stderr.isTTY=true'
+
+/** The real seconds until the ranked risks are shown, and until the command has ended. */
+interface Waits {
+  readonly risks: number
+  readonly everything: number
+}
+
+/** A version without the preview shows the risks only in its report. */
+async function waitsFor(input: string, clone?: string): Promise<Waits> {
+  const argv = ['--import', AS_TERMINAL, installedCommand(clone), 'risks', input]
+  const began = performance.now()
+  const elapsed = (): number => (performance.now() - began) / 1000
+  const child = spawn(process.execPath, argv, {
+    stdio: ['ignore', 'ignore', 'pipe'],
+    env: { ...process.env, TERM: 'xterm' },
+  })
+  let risks: number | undefined
+  child.stderr.on('data', (text: Buffer) => {
+    if (text.includes(PREVIEW_HEADING)) risks ??= elapsed()
+  })
+  const [status] = await once(child, 'close')
+  if (status !== 0) throw new Error(`risks exited with ${status}`)
+  return { risks: risks ?? elapsed(), everything: elapsed() }
+}
+
+const waitAgainstBefore =
+  (wait: keyof Waits): Goal['measure'] =>
+  async ({ before, rounds, repository = manifestFile(1) }, onProgress) => {
+    if (!before) return { value: undefined, details: 'not measured: give --before DIR' }
+    let now = Infinity
+    let earlier = Infinity
+    for (let round = 1; round <= rounds; round++) {
+      onProgress(`round ${round} of ${rounds}`)
+      now = Math.min(now, (await waitsFor(repository))[wait])
+      earlier = Math.min(earlier, (await waitsFor(repository, before))[wait])
+    }
+    return { value: now / earlier, details: `now ${now.toFixed(1)} s, before ${earlier.toFixed(1)} s of real time` }
+  }
+
 const ratio = { unit: 'x', better: 'lower' } as const
 
 export const RISK_GOALS: readonly Goal[] = [
@@ -66,5 +110,21 @@ export const RISK_GOALS: readonly Goal[] = [
     must: 0.65,
     stretch: 0.5,
     measure: experimentCost,
+  },
+  {
+    ...ratio,
+    name: 'risks-shown',
+    title: 'the real time until a terminal shows the risks, against --before',
+    must: 0.5,
+    stretch: 0.4,
+    measure: waitAgainstBefore('risks'),
+  },
+  {
+    ...ratio,
+    name: 'risks-fixed',
+    title: 'the real time of risks on all cores, against --before',
+    must: 0.7,
+    stretch: 0.5,
+    measure: waitAgainstBefore('everything'),
   },
 ]
