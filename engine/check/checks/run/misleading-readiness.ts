@@ -2,6 +2,7 @@
 
 import type { Pod } from '../../../api/types.generated.ts'
 import { acceptsConnections } from '../../../cluster/traffic/observer/failures.ts'
+import { mayChangeRoutes } from '../../../cluster/traffic/routes/changes.ts'
 import type { World } from '../../../cluster/world.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
 import { isNodeUp } from '../../../diagnosis/lookup/cluster-state.ts'
@@ -67,10 +68,22 @@ export function readyWorkloadsOf(
   return { storedPods, workloads: workloads.filter(([, pods]) => pods.length > 0) }
 }
 
-export function misleadingReadinessIn(world: World, { workloads }: ReadyWorkloads): MisleadingReadiness | undefined {
+function findMisleadingReadiness(world: World, { workloads }: ReadyWorkloads): MisleadingReadiness | undefined {
   const isUp = ({ node }: ReadyPod): boolean => isNodeUp(world, node)
   const canServe = (pod: ReadyPod): boolean =>
     pod.ports.length === 0 ? isUp(pod) : pod.ports.some((port) => acceptsConnections(world, { ...pod, port }))
   const [workload, pods] = workloads.find(([, ready]) => !ready.some(canServe)) ?? []
   return workload === undefined ? undefined : { workload, cause: pods!.some(isUp) ? 'not-listening' : 'nodes-down' }
+}
+
+/** The latest world in which all of these workloads could serve. */
+const latestServingWorlds = boundedWeakCache<ReadyWorkloads, World>()
+
+/** It is asked after every fact, and most facts change neither the Ready Pods nor the routes to them. */
+export function misleadingReadinessIn(world: World, ready: ReadyWorkloads): MisleadingReadiness | undefined {
+  if (ready.workloads.length === 0) return undefined
+  const latest = latestServingWorlds.get(ready)
+  const misleading = latest && !mayChangeRoutes(latest, world) ? undefined : findMisleadingReadiness(world, ready)
+  if (!misleading) latestServingWorlds.set(ready, world)
+  return misleading
 }

@@ -12,13 +12,16 @@
 
 import type { ConditionValue } from '../../../conditions/evaluate.ts'
 import type { Snapshot } from '../../../conditions/functions/objects.ts'
+import { memoize } from '../../../std/cache.ts'
 import type { Expectation } from '../file/check-file.ts'
 import type { ExpectationMonitor } from './expectations.ts'
 import { type Disturbance, isRelapse, provisionalFor } from './freshness.ts'
 import { isSatisfied, type StateExpectation, valuesByItem } from './satisfaction.ts'
 
-const itemsThatMayHold = (value: ConditionValue): readonly string[] =>
-  value.mayHold || value.items ? [...valuesByItem(value)].flatMap(([title, { mayHold }]) => (mayHold ? title : [])) : []
+/** A condition returns the same value for as long as nothing changes that it reads. */
+const itemsThatMayHold = memoize((value: ConditionValue): readonly string[] =>
+  [...valuesByItem(value)].flatMap(([title, { mayHold }]) => (mayHold ? title : [])),
+)
 
 type When = Extract<Expectation, { readonly is: 'when' }>
 
