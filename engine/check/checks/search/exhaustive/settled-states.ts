@@ -5,6 +5,11 @@
  * Its fingerprint leaves out names and timestamps. It has the objects, the placement and restart counts of the Pods,
  * the images on the nodes, what controllers remember, the pending timers, the monitors and the time of the next step,
  * so two runs with the same fingerprint have the same futures.
+ *
+ * A run does not end at an unsettled state that an earlier run has had, as it would in TLC. Such states look alike far more often than
+ * they are equal, because they differ in timestamps that Kubernetes reads, such as the start of a container or the renewal of a Lease. In
+ * the benchmark `exhaustive-one`, a quarter of the facts follow a state with the Pods, timers and monitors of an earlier one, but fewer than
+ * 2 % follow a state that is equal apart from its resource versions. That is less than the comparisons would cost.
  */
 import { isDeleting, type KubeObject } from '../../../../api/object.ts'
 import { storeOf, type World } from '../../../../cluster/world.ts'
