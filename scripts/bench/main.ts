@@ -75,7 +75,7 @@ const GOALS: readonly Goal[] = [
 const HELP = `usage: npm run bench -- [--only GOAL,...] [--json] [--rounds N] [OPTIONS]
 
 Measures kubefold against baselines in the same run, and compares the results with these goals:
-${GOALS.map(({ name, title }) => `  ${name.padEnd(23)}${title}`).join('\n')}
+${GOALS.map(({ name, title }) => `  ${name.padEnd(22)} ${title}`).join('\n')}
 
   --only LIST   only these, separated by commas; grade includes grade-jobs, and repo, cliff, traffic, programs, exhaustive, lesson, figure and page are the goals with that prefix
   --json        one JSON object on standard output: {"GOAL": ratio, ...}
