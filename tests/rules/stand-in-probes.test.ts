@@ -5,59 +5,37 @@ import { pod } from './fixtures.ts'
 
 const IMAGE = 'registry.example/web:1'
 
-function isReadyWhileStarting(command, settings = {}) {
-  const cluster = newCluster({ nodes: 1, images: [{ match: 'registry.example/web', startup: '60s' }] })
+function statusAfter30s(command, { rule = { startup: '60s' }, ...settings } = {}) {
+  const cluster = newCluster({ nodes: 1, images: [{ match: 'registry.example/web', ...rule }] })
   cluster.apply(pod('p', { container: { image: IMAGE, readinessProbe: { exec: { command }, ...settings } } }))
   cluster.advance('30s')
   const [{ state, ready }] = cluster.get('pod', 'p').status.containerStatuses
   expect(state).toHaveProperty('running')
-  return ready
+  return ready ? 'ready' : 'not ready'
 }
 
-const inShell = (script) => [['sh', '-c', script]]
-
 test.each([
-  [['true']],
-  [['/bin/true']],
-  [['echo', 'ok']],
-  [['ls']],
-  inShell('date; exit 0'),
-  inShell('echo ok > /dev/null 2>&1'),
-  inShell('echo "$(healthcheck)"'),
-  inShell('curl -f localhost || true'),
-  inShell('curl -s localhost | grep ok || exit 0'),
-  inShell('healthcheck; exit 0'),
-  inShell('healthcheck && echo up || echo down'),
-  inShell('healthcheck && exit; true'),
-  inShell('true || exit 1'),
-  inShell('exit 0; healthcheck'),
-  inShell('set -e; healthcheck || true'),
-  inShell('set -u; healthcheck; true'),
-])('%j passes, because its result does not depend on the application', (command) =>
-  expect(isReadyWhileStarting(command)).toBe(true),
+  [['true'], 'ready'],
+  [['sh', '-c', 'curl -f localhost || true'], 'ready'],
+  [['healthcheck'], 'not ready'],
+  [['sh', '-c', 'curl -f localhost || exit 1'], 'not ready'],
+])('with %j, a Pod whose application is still starting is %s', (command, status) =>
+  expect(statusAfter30s(command)).toBe(status),
 )
 
 test.each([
-  [['healthcheck']],
-  [['cat', '/tmp/ready']],
-  [['ls', '/tmp/ready']],
-  [['bash', '-c', 'echo > /dev/tcp/localhost/80']],
-  [['sh', '-ec', 'healthcheck; exit 0']],
-  inShell('set -e; healthcheck; echo ok'),
-  inShell('echo probing; healthcheck'),
-  inShell('echo ping | nc localhost 80'),
-  inShell('healthcheck && echo ok'),
-  inShell('healthcheck && exit 0'),
-  inShell('healthcheck || exit 1; exit 0'),
-  inShell('healthcheck || exit; exit 0'),
-  inShell('healthcheck; exit $?'),
-  inShell('exec healthcheck; true'),
-  inShell('if ! healthcheck; then exit 1; fi; true'),
-])('%j fails until the application has started', (command) => expect(isReadyWhileStarting(command)).toBe(false))
+  ['healthcheck || true', 'ready'],
+  ['healthcheck || exit 1', 'not ready'],
+])('with `%s` it is %s too if an image rule describes that command', (script, status) => {
+  const rule = { startup: '60s', commands: [{ match: 'healthcheck *', exitCode: 0 }] }
+  expect(statusAfter30s(['sh', '-c', script], { rule })).toBe(status)
+})
 
 test.each([
-  ['10', true],
-  ['40', false],
-])('a probe that sleeps for %s s passes only after that', (seconds, isReady) =>
-  expect(isReadyWhileStarting(['sleep', seconds], { timeoutSeconds: 50 })).toBe(isReady),
+  ['10', { timeoutSeconds: 50 }, 'ready'],
+  ['40', { timeoutSeconds: 50 }, 'not ready'],
+  ['5', { timeoutSeconds: 1, rule: {} }, 'not ready'],
+  ['0.5', { timeoutSeconds: 1, rule: {} }, 'ready'],
+])('a probe that sleeps for %s s, with %j, leaves it %s', (seconds, settings, status) =>
+  expect(statusAfter30s(['sleep', seconds], settings)).toBe(status),
 )

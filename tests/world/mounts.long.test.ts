@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { isUnconfirmed } from '../../engine/check/model/findings/grade.ts'
 import { allFindings } from '../../engine/check/report/results/findings.ts'
-import { isCommandLine, plainlyFails } from '../../engine/images/stand-in/command-outcome.ts'
+import { isCommandLine, plainlyFails } from '../../engine/images/stand-in/failing-command.ts'
 import { cluster, clusterFrom } from '../../engine/index.ts'
 import { checkFiles, findingsText } from '../helpers/check-files.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import { getEnv, type ProgramOutput } from '../../../images/program.ts'
-import { plainlySucceeds } from '../../../images/stand-in/command-outcome.ts'
+import { certainSuccessOf } from '../../../images/stand-in/probe-command.ts'
 import { sleepsIn } from '../../../kinds/core/pod/lifecycle.ts'
 import { sum } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
@@ -30,39 +30,49 @@ function requestOf(host: NodeHost): ProbedRequest | undefined {
   return probedHosts.some((name) => commandNamesHost(host.argv, name)) ? REQUEST_WITH_CALLS : probedRequestOf(host.argv)
 }
 
-/** The state, which is the result of a probe that waits, and the output for now. */
-type ProbeStep = readonly [ProgramOutput | null, ProgramOutput]
-
-/** A command that cannot fail passes once it has slept. Any other is assumed to ask the application. */
-function probeWhileStarting(host: NodeHost): ProbeStep {
-  if (!plainlySucceeds(host.argv)) return [null, STARTING]
-  const time = sleepTimeOf(host)
-  return time > 0 ? [{ exit: 0 }, { wakeAt: host.now() + time }] : [null, { exit: 0 }]
+interface Answer {
+  readonly result: ProgramOutput
+  /** Set if the probe has sent a request. */
+  readonly responseTime?: Millis
 }
 
-function startProbe(host: NodeHost): ProbeStep {
-  if (!isUp(host)) return probeWhileStarting(host)
+const IMMEDIATE_SUCCESS: Answer = { result: { exit: 0 } }
+
+/** The command of a probe is assumed to ask the application. Only in a run with traffic can a started application fail to answer. */
+function answerOfApplication(host: NodeHost): Answer {
+  if (!isUp(host)) return { result: STARTING }
   const { ctx, podRecord, running } = host.nodeState()
   const request = ctx.machine.traffic && requestOf(host)
-  if (!request) return [null, { exit: 0 }]
+  if (!request) return IMMEDIATE_SUCCESS
   // The ports of a stand-in are partly guessed, so a port that nothing listens on is taken to be its own.
   const listener = request.port === undefined ? undefined : listenerOn(podRecord, request.port)
   const response = drawResponse(ctx, listener ?? processById(podRecord.processes, running.id)!, request.path, true)
-  if (!response) return [null, { exit: 0 }]
+  if (!response) return IMMEDIATE_SUCCESS
   const isFailed = response.isFailed && !request.ignoresStatus
   const result = isFailed ? { stderr: failureText(response.cause!), exit: 1 } : { exit: 0 }
-  return [result, { wakeAt: host.now() + Math.ceil(response.time) }]
+  return { result, responseTime: Math.ceil(response.time) }
 }
 
-/** A probe passes once the container has started up, unless it sends a request that fails. One such as `true` passes at once. */
+/** The state is the result of a probe that waits for its response, or that sleeps. */
+function startProbe(host: NodeHost): readonly [ProgramOutput | null, ProgramOutput] {
+  const answer = answerOfApplication(host)
+  const success = certainSuccessOf(host.argv)
+  const result = success ? { exit: 0 } : answer.result
+  const sleepTime = success?.sleepTime ?? 0
+  if (answer.responseTime === undefined && sleepTime === 0) return [null, result]
+  return [result, { wakeAt: host.now() + (answer.responseTime ?? 0) + sleepTime }]
+}
+
+/** A probe passes once the container has started up, unless it sends a request that fails. One such as `true` passes in any case. */
 export const standInProbe: NodeProgram<ProgramOutput | null> = {
   ignoresEnvironment: true,
   run: (result, _input, host) => (result ? [null, result] : startProbe(host)),
 }
 
-/** A probe that involves a command of the image rule runs in the shell, once the container has started up. */
+/** A probe that involves a command of the image rule runs in the shell, once the container has started up or if it cannot fail. */
 export const standInScriptProbe: typeof shell = {
-  run: (state, input, host) => (state || isUp(host) ? shell.run(state, input, host) : [null, STARTING]),
+  run: (state, input, host) =>
+    state || isUp(host) || certainSuccessOf(host.argv) ? shell.run(state, input, host) : [null, STARTING],
 }
 
 /** `$NAME`, `${NAME}`, `${NAME:-5}` and `$(NAME)`. */

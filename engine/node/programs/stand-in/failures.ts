@@ -4,7 +4,7 @@
  */
 
 import type { ProgramOutput } from '../../../images/program.ts'
-import { plainlyFails } from '../../../images/stand-in/command-outcome.ts'
+import { plainlyFails } from '../../../images/stand-in/failing-command.ts'
 import { isRefusal, noticeQuotedIn, REFUSED_EXIT_CODE } from '../../../std/notice.ts'
 import type { ContainerInPod } from '../../kubelet/dependencies.ts'
 import { processById } from '../../runtime/cri.ts'

@@ -138,7 +138,7 @@ import '#engine/grading/what-if.ts'
 import '#engine/images/bind-address.ts'
 import '#engine/images/stand-in/command-results.ts'
 import '#engine/images/stand-in/configuration.ts'
-import '#engine/images/stand-in/command-outcome.ts' // except isCommandLine
+import '#engine/images/stand-in/failing-command.ts' // except isCommandLine
 import '#engine/kinds/apiextensions/customresourcedefinition/kind.ts'
 import '#engine/kinds/apiextensions/customresourcedefinition/warnings.ts'
 import '#engine/kinds/apps/daemonset/kind.ts'

@@ -1,0 +1,91 @@
+import { spawnSync } from 'node:child_process'
+import { expect, test } from 'vitest'
+import { certainSuccessOf } from './probe-command.ts'
+
+/** Whether the real bash succeeds, both if `check` succeeds and if it fails. */
+const alwaysSucceedsInBash = (script) =>
+  [0, 1].every(
+    (status) => spawnSync('bash', ['-c', `check() { return ${status}; }; CHECK=check\n${script}`]).status === 0,
+  )
+
+test.each([
+  'date; exit 0',
+  'echo ok > /dev/null 2>&1',
+  'echo "$(check)"',
+  'check || true',
+  '$CHECK || true',
+  'command -v check || true',
+  'check | grep ok || exit 0',
+  'check | head -1',
+  'check | { false; true; }',
+  'check; exit 0',
+  'check && echo up || echo down',
+  'check && exit; true',
+  'true || exit 1',
+  'false && exit 1; ls',
+  'exit 0; check',
+  'exec true; check',
+  'check &',
+  '! false',
+  '(check || exit 1) || true',
+  '{ check; } || true',
+  'check || { echo down; exit 0; }',
+  'if check; then echo up; else echo down; fi',
+  'if check; then echo up; fi',
+  'if true; then :; else exit 1; fi',
+  'if false; then exit 1; fi',
+  'set -e; check || true',
+  'set -e; ! check; true',
+  'set -e; if check; then :; fi',
+  'set -e; { check; true; } || true',
+  'set -u; check; true',
+  '[[ -n $HOME ]] || true',
+])('`%s` cannot fail', (script) => {
+  expect(alwaysSucceedsInBash(script)).toBe(true)
+  expect(certainSuccessOf(['bash', '-c', script])).toEqual({ sleepTime: 0 })
+})
+
+test.each([
+  'echo probing; check',
+  'echo ping | check',
+  'check && echo ok',
+  'check && exit 0',
+  'check || exit 1; exit 0',
+  'check || exit; exit 0',
+  'check || false',
+  'check; exit $?',
+  '! check',
+  '(check || exit 1)',
+  'check || { echo down; exit 1; }; true',
+  'if ! check; then exit 1; fi; true',
+  'if check; then :; else false; fi',
+  'if false; then :; elif check; then exit 1; fi',
+  'for port in 1 2; do check || exit 1; done; true',
+  'eval "check || exit 1"; true',
+  'set -e; check; echo ok',
+  'set -e; { check; true; }',
+  'set -o pipefail; check | head -1',
+  'echo > /no/such/folder/file',
+  'echo >& /no/such/folder/file',
+  'ls /no/such/file',
+  'exec ls /no/such/file; true',
+])('`%s` may fail', (script) => {
+  expect(alwaysSucceedsInBash(script)).toBe(false)
+  expect(certainSuccessOf(['bash', '-c', script])).toBeUndefined()
+})
+
+test.each([[['cat', '/tmp/ready']], [['sh', '-ec', 'check; exit 0']], [['sh', '-c', 'echo "unclosed']]])(
+  '%j may fail',
+  (argv) => expect(certainSuccessOf(argv)).toBeUndefined(),
+)
+
+test.each([
+  [['/bin/true'], 0],
+  [['/bin/sleep', '1.5'], 1500],
+  [['sh', '-c', 'sleep 1; check; sleep 1m'], 61_000],
+  [['sh', '-c', 'check || sleep 5'], 0],
+  [['sh', '-c', 'check && exit 0; sleep 5'], 0],
+  [['sh', '-c', 'check --sleep=5 || true'], 0],
+  [['sh', '-c', 'sleep 5 &'], 0],
+  [['sh', '-c', 'sleep $TIME'], 0],
+])('%j always sleeps for %i ms', (argv, sleepTime) => expect(certainSuccessOf(argv)).toEqual({ sleepTime }))

@@ -1,0 +1,33 @@
+/** Reads a command such as `sh -ec "…"` without running it, for `failing-command.ts` and `probe-command.ts`. */
+import type { Pipeline, Word } from '../../shell/syntax.ts'
+import { baseName } from '../file-tree.ts'
+
+const SHELLS = /^(?:ba|da|a)?sh$/
+
+/** Commands that end by themselves, and succeed. */
+export const TRIVIAL_COMMANDS: readonly string[] = ['echo', 'printf', 'sleep', 'date', 'true', ':', 'set', 'export']
+
+export const EXIT_ON_ERROR = /^(?:-[a-z]*e[a-z]*|errexit)$/
+
+/** '' if the word needs expansion. */
+export const literalText = (word: Word): string =>
+  word.every((part) => part.kind === 'text') ? word.map(({ text }) => text).join('') : ''
+
+/** Empty unless the pipeline is one simple command. */
+export function simpleCommandOf({ negated, commands }: Pipeline): readonly string[] {
+  const [command] = commands
+  return !negated && commands.length === 1 && command?.kind === 'simple' ? command.words.map(literalText) : []
+}
+
+interface ShellCall {
+  readonly options: readonly string[]
+  readonly text: string
+}
+
+/** The script of a command such as `sh -ec "…"`. */
+export function shellCallOf([program = '', ...args]: readonly string[]): ShellCall | undefined {
+  const scriptIndex = args.findIndex((arg) => !/^(?:-|pipefail$|errexit$)/.test(arg))
+  const options = args.slice(0, scriptIndex)
+  const runsScript = SHELLS.test(baseName(program)) && options.some((option) => /^-[a-z]*c/.test(option))
+  return runsScript ? { options, text: args[scriptIndex] ?? '' } : undefined
+}
