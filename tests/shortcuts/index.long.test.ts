@@ -123,6 +123,15 @@ describe('a file in the folder of a chart that no template reads', () => {
   /** Text that gzip cannot shrink below the limit of a Secret. */
   const LARGE_YAML = `data: ${hash('shake256', 'dump', { outputEncoding: 'base64', outputLength: 1_200_000 })}\n`
 
+  test('counts as a change if a template prints its whole context', async () => {
+    const checksum =
+      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: sum}\ndata: {sum: "{{ toJson . | sha256sum }}"}\n'
+    const before = { ...FILES, 'apps/widget/templates/sum.yaml': checksum }
+    const after = { ...before, 'apps/widget/other.yaml': 'color: red\n' }
+    const { json } = await expectSameReports(before, after, await filledIndex('flux', before), '--static')
+    expect(changedIn(json)).toContain('widget in production')
+  })
+
   test('can make the release too large', async () => {
     const after = { ...FILES, 'apps/widget/dump.yaml': LARGE_YAML }
     const { json } = await expectSameReports(FILES, after, await filledIndex('flux', FILES), '--static')

@@ -1,31 +1,74 @@
 /**
- * Tells from its text whether a Helm template may print its whole context, as `{{ toJson . | sha256sum }}` does. Its output then depends on
- * all files of the chart and on the cluster's APIs, although it names neither `.Files` nor `.Capabilities`.
+ * Tells whether a Helm template may print its whole context, as `{{ toJson . | sha256sum }}` does. Its output then depends on all files of
+ * the chart and on the cluster's APIs, although it names neither `.Files` nor `.Capabilities`.
  *
- * `$` is always the context. The dot is the context too, except in the body of a `with` or a `range`, where `toYaml .` is very common.
+ * The context starts in the dot and in `$`, and is followed through variables and functions such as `dict` and `omit`. The body of a `with`
+ * or a `range` gets another dot, so the very common `toYaml .` there prints only values. A named template may be called with the context,
+ * so it is taken to start with it too.
+ *
+ * Left out: a context that a named template gets as a field of its argument, as in `toJson .root`.
  */
 
-const ACTION = /\{\{-?\s*((?:[^{}]|\{(?!\{)|\}(?!\}))*)\}\}/g
+import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
+import { type Node, type Operand, type Pipeline, parseDefinitions } from '../../../lang/go-template/parser.ts'
 
-/** `toJson $` or `$ | toYaml`. */
-const PRINTS_DOLLAR = /\bto[A-Z]\w* +\$ *[|)}-]|\$ *\| *to[A-Z]/
+const PRINTING_FUNCTION = /^(?:(?:to|mustTo)[A-Z]\w*|print\w*)$/
 
-/** The same with a dot, in the text of one action. */
-const PRINTS_DOT = /\bto[A-Z]\w* +\. *(?:[|)-]|$)|(?:^|[\s(])\. *\| *to[A-Z]/
+/** Most files have none of those functions, and need not be parsed. */
+const MAY_NAME_PRINTING_FUNCTION = /\b(?:to|mustTo)[A-Z]|\bprint/
 
-const OPENS_BLOCK = /^(?:if|with|range|define|block)\b/
+/** These take the context, and return only text or one of its fields. */
+const NARROWING_FUNCTIONS: readonly string[] = ['include', 'tpl', 'index', 'get', 'dig', 'hasKey']
 
-/** `with .` and `with $` leave the context in the dot. */
-const MOVES_DOT = /^(?:else +)?(?:range\b|with\b(?! +[.$] *-?$))/
+/** Where the context is at one point of a template. A variable that has held it once counts until the end of the template. */
+interface Scope {
+  readonly isInDot: boolean
+  readonly variables: Set<string>
+  readonly onPrint: () => void
+}
 
-export function mayPrintContext(text: string): boolean {
-  if (PRINTS_DOLLAR.test(text)) return true
-  // For each open block, whether its current branch has moved the dot.
-  const hasMovedDot: boolean[] = []
-  for (const [, action = ''] of text.matchAll(ACTION)) {
-    if (/^(?:else|end)\b/.test(action)) hasMovedDot.pop()
-    if (!hasMovedDot.includes(true) && PRINTS_DOT.test(action)) return true
-    if (OPENS_BLOCK.test(action) || /^else\b/.test(action)) hasMovedDot.push(MOVES_DOT.test(action))
-  }
+function operandHasContext(operand: Operand, scope: Scope): boolean {
+  if (operand.kind === 'dot') return scope.isInDot
+  if (operand.kind === 'variable') return operand.names.length === 0 && scope.variables.has(operand.name)
+  if (operand.kind === 'pipeline') return followPipeline(operand.pipeline, scope)
+  // A field is not the context, but its receiver may be a pipeline that prints it.
+  if (operand.kind === 'chain') operandHasContext(operand.receiver, scope)
   return false
+}
+
+/** Returns whether the result may contain the context. */
+function followPipeline({ calls, declares }: Pipeline, scope: Scope): boolean {
+  let hasContext = false
+  for (const { operands } of calls) {
+    const [first] = operands
+    const name = first.kind === 'function' ? first.name : ''
+    const getsContext: boolean =
+      operands.filter((operand) => operandHasContext(operand, scope)).length > 0 || hasContext
+    if (getsContext && PRINTING_FUNCTION.test(name)) scope.onPrint()
+    hasContext = getsContext && !NARROWING_FUNCTIONS.includes(name)
+  }
+  if (hasContext) for (const variable of declares) scope.variables.add(variable)
+  return hasContext
+}
+
+function followNodes(nodes: readonly Node[], scope: Scope): void {
+  for (const node of nodes) {
+    const hasContext = 'pipeline' in node && node.pipeline !== undefined && followPipeline(node.pipeline, scope)
+    if (!('body' in node)) continue
+    followNodes(node.body, node.kind === 'if' ? scope : { ...scope, isInDot: hasContext })
+    followNodes(node.otherwise, scope)
+  }
+}
+
+/** It is true of a text that does not parse as a whole, such as a values file, since a part of that may be given to `tpl`. */
+export function mayPrintContext(text: string): boolean {
+  if (!text.includes('{{') || !MAY_NAME_PRINTING_FUNCTION.test(text)) return false
+  const definitions = catchTemplateOrLimitError(() => parseDefinitions({ name: '', text }, () => true))
+  if (isTemplateError(definitions)) return true
+  let isPrinted = false
+  const onPrint = (): void => {
+    isPrinted = true
+  }
+  for (const { nodes } of definitions) followNodes(nodes, { isInDot: true, variables: new Set(['$']), onPrint })
+  return isPrinted
 }

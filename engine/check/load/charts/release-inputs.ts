@@ -8,7 +8,7 @@
  */
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { toJson, type ValueMap } from '../../../lang/go-template/values.ts'
-import { memoize } from '../../../std/cache.ts'
+import { memoize, memoizeByText } from '../../../std/cache.ts'
 import { stringifyJson } from '../../../std/int64.ts'
 import { sum } from '../../../std/lists.ts'
 import type { Release } from '../../model/applications/helm-release.ts'
@@ -21,17 +21,24 @@ const READ_BY_HELM = /^(?:templates|crds|charts)\/|^(?:Chart|values|requirements
 /** Whether the file is YAML that Helm itself does not read. `name` is its path within the chart. */
 export const isOtherValuesFile = (name: string): boolean => /\.ya?ml$/.test(name) && !READ_BY_HELM.test(name)
 
-/** `.Files.Get "a"` or `index $ "Files"`. In the JSON of values, the quotes are escaped. */
-const NAMES_FILES = /\.Files\b|["`]Files\\?["`]/
+/** `.Files.Get "a"` or `index $ "Files"`. */
+const NAMES_FILES = /\.Files\b|["`]Files["`]/
 
 const NAMES_API_VERSIONS = /Capabilities(?!\.(?:Kube|Helm)Version)/
 
-const mayReadFiles = (text: string): boolean => NAMES_FILES.test(text) || mayPrintContext(text)
+/** Both questions below ask it, and many charts have the same helpers. */
+const printsContext = memoizeByText(mayPrintContext)
 
-const mayReadApiVersions = (text: string): boolean => NAMES_API_VERSIONS.test(text) || mayPrintContext(text)
+const mayReadFiles = (text: string): boolean => NAMES_FILES.test(text) || printsContext(text)
+
+const mayReadApiVersions = (text: string): boolean => NAMES_API_VERSIONS.test(text) || printsContext(text)
 
 /** The values as JSON. */
 export const textOfValues = memoize((values: ValueMap): string => stringifyJson(toJson(values)))
+
+/** The same with the quotes and line breaks that a template in one of the values has. */
+const templatesInValues = (values: ValueMap): string =>
+  textOfValues(values).replaceAll('\\"', '"').replaceAll('\\n', '\n')
 
 /**
  * The Secret of a release holds 1 MiB (see `helm/release-size.ts`). Files or values below this size can tip it over that limit only if the
@@ -56,7 +63,7 @@ const withoutOtherValuesFiles = memoize(
 
 /** The files of the chart that a release with these values may depend on. */
 export function filesOfRelease(chart: ReadChart, values: ValueMap): ChartFiles {
-  const text = textOfValues(values)
+  const text = templatesInValues(values)
   const mayDependOnAll = mayDependOnOtherValuesFiles(chart) || text.length > SMALL_TEXT_LENGTH || mayReadFiles(text)
   return mayDependOnAll ? chart.files : withoutOtherValuesFiles(chart)
 }
@@ -69,6 +76,7 @@ const filesMayReadApiVersions = memoize((files: ChartFiles): boolean =>
 export function withApiVersionsFor(chart: ReadChart, values: ValueMap, requested: Release): Release {
   const { currentApiVersions, ...release } = requested
   if (!currentApiVersions) return requested
-  const mayRead = filesMayReadApiVersions(filesOfRelease(chart, values)) || mayReadApiVersions(textOfValues(values))
+  const mayRead =
+    filesMayReadApiVersions(filesOfRelease(chart, values)) || mayReadApiVersions(templatesInValues(values))
   return { ...release, apiVersions: mayRead ? currentApiVersions() : [] }
 }
