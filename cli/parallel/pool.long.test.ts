@@ -22,7 +22,10 @@ vi.mock('./tasks.ts', async (original) => {
     function post(posted) {
       workers.post(posted)
       if (!main.isLimited) return
-      while (Atomics.load(posted.next, 0) < posted.tasks.length) Atomics.wait(posted.next, 0, posted.next[0], 10)
+      while (Atomics.load(posted.next, 0) < posted.tasks.length) {
+        workers.received(id)
+        if (Atomics.load(posted.next, 0) < posted.tasks.length) expect(workers.wait(), 'the worker works').toBe(true)
+      }
       main.tasksOfWorkers += posted.tasks.length
     }
     actual.shareTasks({ ...workers, post }, id, list)

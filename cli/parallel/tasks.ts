@@ -17,7 +17,7 @@ export interface PostedTasks<Task = unknown> extends Pick<TaskList<Task, unknown
 
 const claimTask = ({ next }: PostedTasks): number => Atomics.add(next, 0, 1)
 
-/** The side of the main thread. Like a batch, it performs a task itself if a worker fails to deliver the result. */
+/** The side of the main thread. If a worker fails to deliver a result, this thread performs that task again. */
 export function shareTasks<Task, Result>(workers: Workers, id: number, list: TaskList<Task, Result>): void {
   const { batch, tasks, perform, onResult } = list
   const posted: PostedTasks = { id, batch, tasks, next: new Int32Array(new SharedArrayBuffer(4)) }

@@ -21,19 +21,19 @@ function screen({ columns = 40, rows = 12, isTTY = true, env = {} } = {}) {
 
 test('the risks of each application join those that are shown', async () => {
   const { preview, lines } = screen({ columns: 80 })
-  preview.add([riskOf('web')])
-  preview.add([riskOf('db')])
+  preview.add('a', [riskOf('web')])
+  preview.add('b', [riskOf('db')])
   expect(await lines()).toEqual([
     '$ kubefold risks .',
     'Risks so far, before their fixes are tried:',
-    '- web is down when a node fails: it has a single replica.',
-    '- db is down when a node fails: it has a single replica.',
+    '- a: web is down when a node fails: it has a single replica.',
+    '- b: db is down when a node fails: it has a single replica.',
   ])
 })
 
 test('the risks that do not fit on the screen are counted', async () => {
   const { preview, lines } = screen()
-  preview.add(['a', 'b', 'c', 'd', 'e'].map(riskOf))
+  preview.add('a', ['a', 'b', 'c', 'd', 'e'].map(riskOf))
   expect((await lines()).at(-1)).toBe('… and 2 more')
 })
 
@@ -46,7 +46,7 @@ test.each([
   ['a name with an escape sequence', ['\u001b[5Aweb']],
 ])('erasing %s leaves only the command', async (_, names) => {
   const { preview, lines } = screen()
-  preview.add(names.map(riskOf))
+  preview.add('a', names.map(riskOf))
   expect((await lines()).length).toBeGreaterThan(3)
   preview.erase()
   preview.erase()
@@ -59,6 +59,6 @@ test.each([
   ['a terminal, if there is no risk', {}, []],
 ])('nothing is written to %s', async (_, options, risks) => {
   const { preview, lines } = screen(options)
-  preview.add(risks)
+  preview.add('a', risks)
   expect(await lines()).toEqual(['$ kubefold risks .'])
 })

@@ -18,7 +18,7 @@ type Terminal = Pick<typeof process.stderr, 'isTTY' | 'columns' | 'rows' | 'writ
 
 export interface Preview {
   /** Adds the risks of one application. The cursor must be at the start of the line below the preview. */
-  readonly add: (risks: readonly Risk[]) => void
+  readonly add: (path: string, risks: readonly Risk[]) => void
   readonly erase: () => void
 }
 
@@ -32,11 +32,11 @@ const rowsOf = (text: string, columns: number): number =>
   )
 
 /** As many of the risks as fit on the screen. */
-function previewText(risks: readonly Risk[], columns: number, rows: number): string {
+function previewText(sentences: readonly string[], columns: number, rows: number): string {
   let text = wrapText(PREVIEW_HEADING, columns)
-  for (const [index, risk] of risks.entries()) {
-    const longer = text + wrapText(printable(riskSentence(risk)), columns, '- ')
-    if (rowsOf(longer, columns) > rows - RESERVED_ROWS) return `${text}… and ${risks.length - index} more\n`
+  for (const [index, sentence] of sentences.entries()) {
+    const longer = text + wrapText(printable(sentence), columns, '- ')
+    if (rowsOf(longer, columns) > rows - RESERVED_ROWS) return `${text}… and ${sentences.length - index} more\n`
     text = longer
   }
   return text
@@ -44,18 +44,18 @@ function previewText(risks: readonly Risk[], columns: number, rows: number): str
 
 /** It prints nothing unless the stream is a terminal that can move its cursor. */
 export function startPreview(terminal: Terminal = process.stderr, env = process.env): Preview {
-  const risks: Risk[] = []
+  const sentences: string[] = []
   let shownRows = 0
   const erase = (): void => {
     if (shownRows > 0) terminal.write(`\r\u001b[${shownRows}A\u001b[J`)
     shownRows = 0
   }
-  const add = (added: readonly Risk[]): void => {
-    if (!terminal.isTTY || env.TERM === 'dumb' || added.length === 0) return
-    risks.push(...added)
+  const add = (path: string, risks: readonly Risk[]): void => {
+    if (!terminal.isTTY || env.TERM === 'dumb' || risks.length === 0) return
+    sentences.push(...risks.map((risk) => `${path}: ${riskSentence(risk)}`))
     // A pseudo-terminal may report a size of zero.
     const columns = terminal.columns || 80
-    const text = previewText(risks, columns, terminal.rows || 24)
+    const text = previewText(sentences, columns, terminal.rows || 24)
     erase()
     terminal.write(text)
     shownRows = rowsOf(text, columns)

@@ -83,7 +83,11 @@ export function examine(
   const isOld = ({ experiment, symptom, suspect }: Blamed): boolean =>
     old?.hasHarm(seenHarmOf(outcomes.get(experiment)!.result, symptom, suspect)) === true
   let risks = triage(blamedIn(model, outcomes), accept, isOld)
-  search.onRanked?.(shownGroups(groupsOf(risks.open), search.showsAll).map((group) => riskOf(group, outcomes)))
+  const shown = shownGroups(groupsOf(risks.open), search.showsAll)
+  search.onRanked?.(
+    maskResult(search.path, search.secrets),
+    shown.map((group) => riskOf(group, outcomes)),
+  )
   // A search that the time has cut short says so itself.
   const isCutShort = outcomes.size < plan.experiments.length
   const gaps = isCutShort
