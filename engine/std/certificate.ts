@@ -129,7 +129,7 @@ export function certificateText(options: CertificateOptions): string {
   const body = derOf(
     TAGS.sequence,
     derOf(0xa0, [2, 1, 2]),
-    derOf(2, [1, ...key.slice(0, 8)]),
+    derOf(TAGS.integer, [1, ...key.slice(0, 8)]),
     SHA256_WITH_RSA,
     issuer === undefined ? name : nameOf([['CN', issuer]]),
     derOf(TAGS.sequence, timeOf(from), timeOf(from + days * DAY)),
@@ -152,7 +152,7 @@ export function certificateRequestText({
       : []
   const body = derOf(
     TAGS.sequence,
-    derOf(2, [0]),
+    derOf(TAGS.integer, [0]),
     nameOf(subjectFor(identity)),
     derOf(TAGS.sequence, RSA, derOf(TAGS.bits, [0, ...key])),
     derOf(0xa0, ...requested),

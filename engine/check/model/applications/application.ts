@@ -62,7 +62,7 @@ export interface Application {
   readonly delivery?: DeliveryTool | undefined
   /** The Helm release, if the chart renders or rejects its values. The manifests of its `renderer` are also ready to apply. */
   readonly release?: RenderedRelease | undefined
-  /** The values files and flags of its chart. They are known even if the chart is not. */
+  /** The values files and flags of its chart. Except for a HelmRelease, they are known even if the chart is not. */
   readonly chartValues?: { readonly files: readonly string[]; readonly set: readonly SetFlag[] } | undefined
   /** The file in the chart's `ci/` folder that has its values. */
   readonly ciValues?: string | undefined
