@@ -144,8 +144,12 @@ function renderFromInputs(
   return renderWithDoubts(gitOpsObject, { context, root, declared, deployed, addGuess: () => {} }, inheritedDoubts)
 }
 
-/** The places of GitOps objects are needed to render what they deploy, so an application that holds one is never indexed. */
-const deploysNothingFurther = ({ manifests }: RenderedApplication): boolean => !manifests.some(gitOpsToolOf)
+/**
+ * The places of GitOps objects are needed to render what they deploy, so an application that holds one is never indexed. Nor is one without
+ * objects, such as a release of a remote chart, because its entry would cost more than its render.
+ */
+const isIndexable = ({ manifests }: RenderedApplication): boolean =>
+  manifests.length > 0 && !manifests.some(gitOpsToolOf)
 
 const RENDERED_OBJECT = loadQuery(
   'deployer',
@@ -155,7 +159,7 @@ const RENDERED_OBJECT = loadQuery(
     const render = (given: ObjectInputs): readonly RenderedApplication[] => renderFromInputs(context, key, given)
     if (!recording || !key.mayUseIndex) return render(inputs)
     const storedKey = [loadKeyOf(context, key), key.gitOpsObject.place.file]
-    const request = { unit: key.unit, key: storedKey, inputs, render, isIndexable: deploysNothingFurther }
+    const request = { unit: key.unit, key: storedKey, inputs, render, isIndexable }
     return indexedOrRendered(recording, request)
   },
 )
