@@ -1,11 +1,11 @@
 /**
  * Recognises a container command that fails whatever its image contains, such as `sh -c "echo no; exit 1"`. The shell
- * runs such a command in place of the stand-in, which would succeed.
+ * runs such a command in place of the stand-in, which would succeed. A whole command line in place of an executable fails too.
  */
 import { parseScript } from '../../shell/parse.ts'
 import type { Script } from '../../shell/syntax.ts'
 import { baseName } from '../file-tree.ts'
-import { EXIT_ON_ERROR, shellCallOf, simpleCommandOf, TRIVIAL_COMMANDS } from './shell-call.ts'
+import { EXIT_ON_ERROR, scriptCallOf, simpleCommandOf, TRIVIAL_COMMANDS } from './script-call.ts'
 
 /** Commands after which the rest of a script may not decide its exit code. */
 const DIVERTING_COMMANDS: readonly string[] = ['', 'exec', 'eval', 'source', '.', 'trap', 'kill', 'return', 'command']
@@ -64,7 +64,7 @@ export const isCommandLine = (executable: string): boolean =>
 
 /** @param programsEnd The container is meant to complete, so the programs that it runs are not servers. */
 export function plainlyFails(argv: readonly string[], programsEnd: boolean): boolean {
-  const call = shellCallOf(argv)
+  const call = scriptCallOf(argv)
   if (!call) return baseName(argv[0] ?? '') === 'false'
   const { options, text } = call
   const parsed = parseScript(text)

@@ -68,16 +68,25 @@ test.each([
   'echo > /no/such/folder/file',
   'echo >& /no/such/folder/file',
   'ls /no/such/file',
+  'exec 3<>/no/such/folder/file; echo ping >&3',
+  'echo ping >&7',
+  'set -Eeuo pipefail; check; echo ok',
+  'check | head -1 > /no/such/folder/file',
+  'check | tee /no/such/folder/file',
   'exec ls /no/such/file; true',
 ])('`%s` may fail', (script) => {
   expect(alwaysSucceedsInBash(script)).toBe(false)
   expect(certainSuccessOf(['bash', '-c', script])).toBeUndefined()
 })
 
-test.each([[['cat', '/tmp/ready']], [['sh', '-ec', 'check; exit 0']], [['sh', '-c', 'echo "unclosed']]])(
-  '%j may fail',
-  (argv) => expect(certainSuccessOf(argv)).toBeUndefined(),
-)
+test.each([
+  [['cat', '/tmp/ready']],
+  [['sh', '-c', 'sleep $TIME']],
+  [['sleep', 'infinity']],
+  [['sh', '-c', 'exec 3<>/dev/tcp/localhost/80; echo ok']],
+  [['sh', '-ec', 'check; exit 0']],
+  [['sh', '-c', 'echo "unclosed']],
+])('%j may fail', (argv) => expect(certainSuccessOf(argv)).toBeUndefined())
 
 test.each([
   [['/bin/true'], 0],
@@ -87,5 +96,6 @@ test.each([
   [['sh', '-c', 'check && exit 0; sleep 5'], 0],
   [['sh', '-c', 'check --sleep=5 || true'], 0],
   [['sh', '-c', 'sleep 5 &'], 0],
-  [['sh', '-c', 'sleep $TIME'], 0],
-])('%j always sleeps for %i ms', (argv, sleepTime) => expect(certainSuccessOf(argv)).toEqual({ sleepTime }))
+  [['sh', '-c', 'echo waiting && { exec sleep 40; }'], 40_000],
+  [['sh', '-c', 'if check; then sleep 2; else sleep 3; fi'], 2000],
+])('%j sleeps for at least %i ms', (argv, sleepTime) => expect(certainSuccessOf(argv)).toEqual({ sleepTime }))

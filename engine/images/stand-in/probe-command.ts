@@ -2,56 +2,86 @@
  * Recognises the command of an exec probe that succeeds whatever the application does, such as `true` or `sh -c "curl … || true"`. A real
  * Pod with such a probe is ready at once, so the probe must not wait for a stand-in to start.
  *
- * The programs of the image cannot run, so each of them may succeed or fail. A script is therefore followed along all its courses at once.
+ * The programs of the image cannot run, so each of them may succeed or fail. A script is therefore followed along all its paths at once.
  * A loop, a `case` or a command such as `eval` is not followed, and counts as a way to fail.
  */
 import { sleepsIn } from '../../kinds/core/pod/lifecycle.ts'
 import { parseScript } from '../../shell/parse.ts'
 import type { Item, Node, Pipeline, Redirect, Script } from '../../shell/syntax.ts'
 import { memoizeByString } from '../../std/cache.ts'
-import { sum } from '../../std/lists.ts'
 import type { Millis } from '../../std/time.ts'
 import { baseName } from '../file-tree.ts'
-import { EXIT_ON_ERROR, literalText, shellCallOf, simpleCommandOf, TRIVIAL_COMMANDS } from './shell-call.ts'
+import { EXIT_ON_ERROR, literalText, scriptCallOf, TRIVIAL_COMMANDS } from './script-call.ts'
 
-/** The exit statuses that are possible at one point. It is empty if no course of the script gets there. */
-type Statuses = readonly ('success' | 'failure')[]
+/**
+ * The paths that lead to one point of a script, by the exit status of their latest command. Each number is the least time that such a path
+ * has slept, or `NEVER` if there is no such path.
+ */
+interface Paths {
+  readonly success: Millis
+  readonly failure: Millis
+}
 
-const SUCCESS: Statuses = ['success']
-const EITHER: Statuses = ['success', 'failure']
+const NEVER = Number.POSITIVE_INFINITY
+const NO_PATH: Paths = { success: NEVER, failure: NEVER }
+const START: Paths = { success: 0, failure: NEVER }
 
-const union = (...all: readonly Statuses[]): Statuses => EITHER.filter((one) => all.some((some) => some.includes(one)))
+const earliest = ({ success, failure }: Paths): Millis => Math.min(success, failure)
+
+const union = (one: Paths, other: Paths): Paths => ({
+  success: Math.min(one.success, other.success),
+  failure: Math.min(one.failure, other.failure),
+})
+
+const onlySuccesses = ({ success }: Paths): Paths => ({ success, failure: NEVER })
+const onlyFailures = ({ failure }: Paths): Paths => ({ success: NEVER, failure })
+
+/** The paths after a command that succeeds, that fails, and that may do either. */
+const succeeding = (before: Paths): Paths => ({ success: earliest(before), failure: NEVER })
+const failing = (before: Paths): Paths => ({ success: NEVER, failure: earliest(before) })
+const undecided = (before: Paths): Paths => union(succeeding(before), failing(before))
 
 /** A shell or a subshell. An option counts from the point at which it may be on, even if a later command turns it off. */
 interface Shell {
   exitsOnError: boolean
   hasPipefail: boolean
-  /** The statuses with which it may have exited so far. */
-  exits: Statuses
+  /** The paths on which it has exited so far. */
+  exits: Paths
 }
 
 /** Besides the trivial commands, these succeed in any image if they get no arguments. */
 const HARMLESS_COMMANDS: readonly string[] = ['ls', 'pwd', 'id', 'whoami', 'hostname', 'uname', 'env', 'ps']
 
-/** At the end of a pipeline, these succeed whatever they read. */
-const FILTERS: readonly string[] = ['cat', 'head', 'tail', 'tee', 'wc', 'sort', 'uniq', 'cut', 'tr']
+/** These succeed whatever they read from a pipe, unless an argument names a file. */
+const FILTERS: readonly string[] = ['cat', 'head', 'tail', 'tee', 'wc', 'sort', 'uniq']
 
 /** These may end the shell, or change how it ends. */
 const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', 'kill', 'return']
 
-function statusesOfProgram([program = '', ...args]: readonly string[]): Statuses {
-  const name = baseName(program)
-  if (name === 'false') return ['failure']
-  return TRIVIAL_COMMANDS.includes(name) || (HARMLESS_COMMANDS.includes(name) && args.length === 0) ? SUCCESS : EITHER
+/** A sleep of unknown length may be the user's way to wait for the application, so it counts like any other program. */
+function afterSleep(args: readonly string[], before: Paths): Paths {
+  const [sleep] = args.length === 1 ? sleepsIn(`sleep ${args[0]}`) : []
+  if (!sleep || sleep.isGuess) return undecided(before)
+  return { success: earliest(before) + Math.round(sleep.seconds * 1000), failure: NEVER }
 }
 
-/** Opening a file or `/dev/tcp` may fail. Copying or closing a descriptor does not. */
-const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
-  literalText(target) !== '/dev/null' && !(kind === '>&' && /^(?:\d+|-)$/.test(literalText(target)))
+/** A word that needs expansion is ''. */
+function afterProgram([program = '', ...args]: readonly string[], before: Paths): Paths {
+  const name = baseName(program)
+  if (name === 'false') return failing(before)
+  if (name === 'sleep') return afterSleep(args, before)
+  const isHarmless = HARMLESS_COMMANDS.includes(name) && args.length === 0
+  const isFilter = FILTERS.includes(name) && args.every((arg) => /^(?:-\w+|\d+)$/.test(arg))
+  return TRIVIAL_COMMANDS.includes(name) || isHarmless || isFilter ? succeeding(before) : undecided(before)
+}
 
-function exit(shell: Shell, statuses: Statuses): Statuses {
-  shell.exits = union(shell.exits, statuses)
-  return []
+/** Opening a file or `/dev/tcp` may fail, and so may a write to the descriptor that was meant to have it. */
+const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
+  literalText(target) !== '/dev/null' && !(kind === '>&' && /^[12-]$/.test(literalText(target)))
+
+function exit(shell: Shell, paths: Paths): Paths {
+  shell.exits = union(shell.exits, paths)
+  return NO_PATH
 }
 
 /** An option that needs expansion is '', and may be any. */
@@ -60,126 +90,111 @@ function setOptions(shell: Shell, options: readonly string[]): void {
   shell.hasPipefail ||= options.some((option) => option === '' || option === 'pipefail')
 }
 
-/** @param before The statuses of the previous command, with which a bare `exit` exits. */
-function followSimpleCommand(words: readonly string[], shell: Shell, before: Statuses): Statuses {
+function followSimpleCommand(words: readonly string[], shell: Shell, before: Paths): Paths {
   const [program = '', ...args] = words
-  if (program === 'exit') return exit(shell, args.length === 0 ? before : args[0] === '0' ? SUCCESS : EITHER)
-  if (program === 'exec' && args.length > 0) return exit(shell, statusesOfProgram(args))
-  if (UNFOLLOWED_COMMANDS.includes(program)) return exit(shell, EITHER)
+  if (program === 'exit' && args.length === 0) return exit(shell, before)
+  if (program === 'exit') return exit(shell, args[0] === '0' ? succeeding(before) : undecided(before))
+  // Without a program, `exec` opens descriptors, and a POSIX shell exits if that fails.
+  if (program === 'exec') return exit(shell, args.length > 0 ? afterProgram(args, before) : undecided(before))
+  if (UNFOLLOWED_COMMANDS.includes(program)) return exit(shell, undecided(before))
   if (program === 'set') setOptions(shell, args)
-  return statusesOfProgram(words)
+  return afterProgram(words, before)
 }
 
-/** A branch is taken if its condition may succeed, and the next one is tried if it may fail. */
-function followIf(node: Extract<Node, { kind: 'if' }>, shell: Shell, before: Statuses, isTested: boolean): Statuses {
-  let results: Statuses = []
+/** Each branch gets the paths on which its condition succeeds, and the others go on to the next condition. */
+function followIf(node: Extract<Node, { kind: 'if' }>, shell: Shell, before: Paths, isTested: boolean): Paths {
+  let finished = NO_PATH
+  let remaining = before
   for (const { condition, body } of node.branches) {
-    const tested = followScript(condition, shell, before, true)
-    if (tested.includes('success')) results = union(results, followScript(body, shell, SUCCESS, isTested))
-    if (!tested.includes('failure')) return results
+    const tested = followScript(condition, shell, remaining, true)
+    finished = union(finished, followScript(body, shell, onlySuccesses(tested), isTested))
+    remaining = onlyFailures(tested)
   }
-  return union(results, node.otherwise ? followScript(node.otherwise, shell, ['failure'], isTested) : SUCCESS)
+  return union(
+    finished,
+    node.otherwise ? followScript(node.otherwise, shell, remaining, isTested) : succeeding(remaining),
+  )
 }
 
 /** An `exit` in a subshell only sets its status. */
-function inSubshell(shell: Shell, follow: (subshell: Shell) => Statuses): Statuses {
-  const subshell: Shell = { ...shell, exits: [] }
+function inSubshell(shell: Shell, follow: (subshell: Shell) => Paths): Paths {
+  const subshell: Shell = { ...shell, exits: NO_PATH }
   const atEnd = follow(subshell)
   return union(atEnd, subshell.exits)
 }
 
-/** @param isTested The command is a condition, or precedes `&&` or `||`, so that `set -e` does not apply in it. */
-function followCommand(node: Node, shell: Shell, before: Statuses, isTested: boolean): Statuses {
-  const ofRedirects: Statuses = 'redirects' in node && node.redirects.some(mayFailToRedirect) ? ['failure'] : []
+function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
   switch (node.kind) {
     case 'simple':
-      return union(ofRedirects, followSimpleCommand(node.words.map(literalText), shell, before))
+      return followSimpleCommand(node.words.map(literalText), shell, before)
     case 'group':
-      return union(ofRedirects, followScript(node.body, shell, before, isTested))
+      return followScript(node.body, shell, before, isTested)
     case 'subshell':
-      return union(
-        ofRedirects,
-        inSubshell(shell, (subshell) => followScript(node.body, subshell, before, isTested)),
-      )
+      return inSubshell(shell, (subshell) => followScript(node.body, subshell, before, isTested))
     case 'if':
-      return union(ofRedirects, followIf(node, shell, before, isTested))
+      return followIf(node, shell, before, isTested)
     case 'test':
     case 'arithmetic':
-      return EITHER
+      return undecided(before)
     default:
-      return exit(shell, EITHER)
+      return exit(shell, undecided(before))
   }
+}
+
+/** @param isTested The command is a condition, or precedes `&&` or `||`, so that `set -e` does not apply in it. */
+function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
+  const after = followBody(node, shell, before, isTested)
+  return 'redirects' in node && node.redirects.some(mayFailToRedirect) ? union(after, failing(before)) : after
 }
 
 /** The last command of a pipeline decides its status, unless `pipefail` is on. */
-function followPipeline({ negated, commands }: Pipeline, shell: Shell, before: Statuses, isTested: boolean): Statuses {
-  const last = commands.at(-1)!
-  const ofLongPipeline = (): Statuses => {
-    if (shell.hasPipefail) return EITHER
-    const isFilter = last.kind === 'simple' && FILTERS.includes(baseName(literalText(last.words[0] ?? [])))
-    return isFilter ? SUCCESS : inSubshell(shell, (subshell) => followCommand(last, subshell, before, isTested))
-  }
-  const statuses = commands.length > 1 ? ofLongPipeline() : followCommand(last, shell, before, isTested || negated)
-  if (negated) return statuses.map((status) => (status === 'success' ? 'failure' : 'success'))
-  if (isTested || !shell.exitsOnError || !statuses.includes('failure')) return statuses
-  exit(shell, ['failure'])
-  return statuses.filter((status) => status === 'success')
+function followPipeline({ negated, commands }: Pipeline, shell: Shell, before: Paths, isTested: boolean): Paths {
+  const followLast = (within: Shell): Paths => followCommand(commands.at(-1)!, within, before, isTested || negated)
+  const followPiped = (): Paths => (shell.hasPipefail ? undecided(before) : inSubshell(shell, followLast))
+  const after = commands.length > 1 ? followPiped() : followLast(shell)
+  if (negated) return { success: after.failure, failure: after.success }
+  if (isTested || !shell.exitsOnError) return after
+  exit(shell, onlyFailures(after))
+  return onlySuccesses(after)
 }
 
 /** Follows pipelines that are joined by `&&` and `||`. */
-function followItem({ pipelines, background }: Item, shell: Shell, before: Statuses, isTested: boolean): Statuses {
-  if (background) return SUCCESS
-  let statuses = before
+function followItem({ pipelines, background }: Item, shell: Shell, before: Paths, isTested: boolean): Paths {
+  if (background) return succeeding(before)
+  let paths = before
   for (const [index, { after, pipeline }] of pipelines.entries()) {
-    const skipping = statuses.filter((status) => after === (status === 'success' ? '||' : '&&'))
-    const running = statuses.filter((status) => !skipping.includes(status))
+    const running = { '': paths, '&&': onlySuccesses(paths), '||': onlyFailures(paths) }[after]
+    const skipping = { '': NO_PATH, '&&': onlyFailures(paths), '||': onlySuccesses(paths) }[after]
     const isLast = index === pipelines.length - 1
-    if (running.length > 0) statuses = union(skipping, followPipeline(pipeline, shell, running, isTested || !isLast))
+    paths = union(skipping, followPipeline(pipeline, shell, running, isTested || !isLast))
   }
-  return statuses
+  return paths
 }
 
-function followScript(script: Script, shell: Shell, before: Statuses, isTested: boolean): Statuses {
-  let statuses = before
-  for (const item of script) if (statuses.length > 0) statuses = followItem(item, shell, statuses, isTested)
-  return statuses
+const followScript = (script: Script, shell: Shell, before: Paths, isTested: boolean): Paths =>
+  script.reduce((paths, item) => followItem(item, shell, paths, isTested), before)
+
+function pathsThrough(argv: readonly string[]): Paths {
+  const call = scriptCallOf(argv)
+  if (!call) return afterProgram(argv, START)
+  const parsed = parseScript(call.text)
+  if (!('script' in parsed)) return failing(START)
+  const shell: Shell = { exitsOnError: false, hasPipefail: false, exits: NO_PATH }
+  setOptions(shell, call.options)
+  return inSubshell(shell, (subshell) => followScript(parsed.script, subshell, START, false))
 }
+
+/** A probe runs the same command every few seconds. The key is its words as JSON. */
+const cachedPathsThrough = memoizeByString((json) => pathsThrough(JSON.parse(json)))
 
 /** A command that cannot fail. */
 export interface CertainSuccess {
-  /** How long it sleeps whatever the application does. It can still exceed the timeout of its probe. */
+  /** How long it sleeps at least. It can still exceed the timeout of its probe. */
   readonly sleepTime: Millis
 }
 
-function sleepTimeOf([program = '', ...args]: readonly string[]): Millis {
-  const sleeps = baseName(program) === 'sleep' ? sleepsIn(`sleep ${args.join(' ')}`) : []
-  return Math.round(sum(sleeps.map(({ seconds, isGuess }) => (isGuess ? 0 : seconds * 1000))))
-}
-
-/** The first commands of its items run in every course, up to the first item after which the shell may have exited. */
-function successOfScript(script: Script, options: readonly string[]): CertainSuccess | undefined {
-  const shell: Shell = { exitsOnError: false, hasPipefail: false, exits: [] }
-  setOptions(shell, options)
-  let statuses = SUCCESS
-  let sleepTime = 0
-  for (const item of script) {
-    const isAlwaysRun = shell.exits.length === 0 && !item.background
-    if (isAlwaysRun) sleepTime += sleepTimeOf(simpleCommandOf(item.pipelines[0]!.pipeline))
-    statuses = followScript([item], shell, statuses, false)
-  }
-  return union(statuses, shell.exits).includes('failure') ? undefined : { sleepTime }
-}
-
-function successOfCommand(argv: readonly string[]): CertainSuccess | undefined {
-  const call = shellCallOf(argv)
-  if (!call) return statusesOfProgram(argv).includes('failure') ? undefined : { sleepTime: sleepTimeOf(argv) }
-  const parsed = parseScript(call.text)
-  return 'script' in parsed ? successOfScript(parsed.script, call.options) : undefined
-}
-
-/** A probe runs the same command every few seconds. */
-const successByCommand = memoizeByString((json) => ({ success: successOfCommand(JSON.parse(json)) }))
-
 /** Undefined if the command may fail. */
-export const certainSuccessOf = (argv: readonly string[]): CertainSuccess | undefined =>
-  successByCommand(JSON.stringify(argv)).success
+export function certainSuccessOf(argv: readonly string[]): CertainSuccess | undefined {
+  const { success, failure } = cachedPathsThrough(JSON.stringify(argv))
+  return failure === NEVER ? { sleepTime: success } : undefined
+}

@@ -7,7 +7,7 @@ const SHELLS = /^(?:ba|da|a)?sh$/
 /** Commands that end by themselves, and succeed. */
 export const TRIVIAL_COMMANDS: readonly string[] = ['echo', 'printf', 'sleep', 'date', 'true', ':', 'set', 'export']
 
-export const EXIT_ON_ERROR = /^(?:-[a-z]*e[a-z]*|errexit)$/
+export const EXIT_ON_ERROR = /^(?:-[a-zA-Z]*e[a-zA-Z]*|errexit)$/
 
 /** '' if the word needs expansion. */
 export const literalText = (word: Word): string =>
@@ -19,15 +19,15 @@ export function simpleCommandOf({ negated, commands }: Pipeline): readonly strin
   return !negated && commands.length === 1 && command?.kind === 'simple' ? command.words.map(literalText) : []
 }
 
-interface ShellCall {
+interface ScriptCall {
   readonly options: readonly string[]
   readonly text: string
 }
 
-/** The script of a command such as `sh -ec "…"`. */
-export function shellCallOf([program = '', ...args]: readonly string[]): ShellCall | undefined {
+/** The script of a command such as `sh -ec "…"`. A shell behind a wrapper does not count, because the wrapper decides the exit code. */
+export function scriptCallOf([program = '', ...args]: readonly string[]): ScriptCall | undefined {
   const scriptIndex = args.findIndex((arg) => !/^(?:-|pipefail$|errexit$)/.test(arg))
   const options = args.slice(0, scriptIndex)
-  const runsScript = SHELLS.test(baseName(program)) && options.some((option) => /^-[a-z]*c/.test(option))
+  const runsScript = SHELLS.test(baseName(program)) && options.some((option) => /^-[a-zA-Z]*c/.test(option))
   return runsScript ? { options, text: args[scriptIndex] ?? '' } : undefined
 }
