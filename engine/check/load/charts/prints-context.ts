@@ -12,10 +12,11 @@
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { type Node, type Operand, type Pipeline, parseDefinitions } from '../../../lang/go-template/parser.ts'
 
-const PRINTING_FUNCTION = /^(?:(?:to|mustTo)[A-Z]\w*|print\w*)$/
+/** Functions such as `toJson` and `mustToYaml`. It also finds them in a text. */
+const CONVERSION = /\b(?:to|mustTo)[A-Z]/
 
-/** Most files have none of those functions, and need not be parsed. */
-const MAY_NAME_PRINTING_FUNCTION = /\b(?:to|mustTo)[A-Z]|\bprint/
+/** Functions such as `printf`. */
+const FORMATTING = /\bprint/
 
 /** These take the context, and return only text or one of its fields. */
 const NARROWING_FUNCTIONS: readonly string[] = ['include', 'tpl', 'index', 'get', 'dig', 'hasKey']
@@ -24,6 +25,8 @@ const NARROWING_FUNCTIONS: readonly string[] = ['include', 'tpl', 'index', 'get'
 interface Scope {
   readonly isInDot: boolean
   readonly variables: Set<string>
+  /** False in a named template, which often gets a text as its dot, and formats that. */
+  readonly countsFormatting: boolean
   readonly onPrint: () => void
 }
 
@@ -31,6 +34,8 @@ function operandHasContext(operand: Operand, scope: Scope): boolean {
   if (operand.kind === 'dot') return scope.isInDot
   if (operand.kind === 'variable') return operand.names.length === 0 && scope.variables.has(operand.name)
   if (operand.kind === 'pipeline') return followPipeline(operand.pipeline, scope)
+  // A text may be a template for `tpl`.
+  if (operand.kind === 'constant' && mayPrintContext(String(operand.value))) scope.onPrint()
   // A field is not the context, but its receiver may be a pipeline that prints it.
   if (operand.kind === 'chain') operandHasContext(operand.receiver, scope)
   return false
@@ -44,7 +49,7 @@ function followPipeline({ calls, declares }: Pipeline, scope: Scope): boolean {
     const name = first.kind === 'function' ? first.name : ''
     const getsContext: boolean =
       operands.filter((operand) => operandHasContext(operand, scope)).length > 0 || hasContext
-    if (getsContext && PRINTING_FUNCTION.test(name)) scope.onPrint()
+    if (getsContext && (CONVERSION.test(name) || (scope.countsFormatting && FORMATTING.test(name)))) scope.onPrint()
     hasContext = getsContext && !NARROWING_FUNCTIONS.includes(name)
   }
   if (hasContext) for (const variable of declares) scope.variables.add(variable)
@@ -60,15 +65,17 @@ function followNodes(nodes: readonly Node[], scope: Scope): void {
   }
 }
 
-/** It is true of a text that does not parse as a whole, such as a values file, since a part of that may be given to `tpl`. */
 export function mayPrintContext(text: string): boolean {
-  if (!text.includes('{{') || !MAY_NAME_PRINTING_FUNCTION.test(text)) return false
+  // Most files have none of those functions, and need not be parsed.
+  if (!text.includes('{{') || !(CONVERSION.test(text) || FORMATTING.test(text))) return false
   const definitions = catchTemplateOrLimitError(() => parseDefinitions({ name: '', text }, () => true))
-  if (isTemplateError(definitions)) return true
+  // A values file need not parse as a whole, although `tpl` can render one of its values.
+  if (isTemplateError(definitions)) return CONVERSION.test(text)
   let isPrinted = false
   const onPrint = (): void => {
     isPrinted = true
   }
-  for (const { nodes } of definitions) followNodes(nodes, { isInDot: true, variables: new Set(['$']), onPrint })
+  for (const { name, nodes } of definitions)
+    followNodes(nodes, { isInDot: true, variables: new Set(['$']), countsFormatting: name === '', onPrint })
   return isPrinted
 }

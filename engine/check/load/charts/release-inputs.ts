@@ -21,12 +21,12 @@ const READ_BY_HELM = /^(?:templates|crds|charts)\/|^(?:Chart|values|requirements
 /** Whether the file is YAML that Helm itself does not read. `name` is its path within the chart. */
 export const isOtherValuesFile = (name: string): boolean => /\.ya?ml$/.test(name) && !READ_BY_HELM.test(name)
 
-/** `.Files.Get "a"` or `index $ "Files"`. */
-const NAMES_FILES = /\.Files\b|["`]Files["`]/
+/** `.Files.Get "a"` or `index $ "Files"`. In a values file, the quotes may be escaped. */
+const NAMES_FILES = /\.Files\b|["`]Files\\?["`]/
 
 const NAMES_API_VERSIONS = /Capabilities(?!\.(?:Kube|Helm)Version)/
 
-/** Both questions below ask it, and many charts have the same helpers. */
+/** Each text is examined for files and for APIs, and many charts have the same helpers. */
 const printsContext = memoizeByText(mayPrintContext)
 
 const mayReadFiles = (text: string): boolean => NAMES_FILES.test(text) || printsContext(text)
@@ -36,7 +36,7 @@ const mayReadApiVersions = (text: string): boolean => NAMES_API_VERSIONS.test(te
 /** The values as JSON. */
 export const textOfValues = memoize((values: ValueMap): string => stringifyJson(toJson(values)))
 
-/** The same with the quotes and line breaks that a template in one of the values has. */
+/** Undoes JSON's escapes of quotes and line breaks, so that the templates in the values can be parsed. */
 const templatesInValues = (values: ValueMap): string =>
   textOfValues(values).replaceAll('\\"', '"').replaceAll('\\n', '\n')
 
