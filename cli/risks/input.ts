@@ -63,7 +63,7 @@ export const risksPoolOptions = (args: ParsedArgs, options: Options): PoolOption
 
 export const resolved = (options: Options): RiskOptions => ({ ...options, ...resolvedOptions(options.files, options) })
 
-/** It prints the first risk as soon as it is found. A terminal also gets a preview of the others, which the report then replaces. */
+/** It prints the first risk as soon as it is found. A terminal also gets a preview of the ranked risks, which the report then replaces. */
 export function withProgress<Result extends object>(
   search: (files: FileTree, options: RiskOptions) => Result,
   options: Options,
@@ -78,11 +78,11 @@ export function withProgress<Result extends object>(
     progress.end()
     console.error(withoutWorkflowCommand(printable(`First risk found: ${riskSentence(risk)}`)))
   }
-  const onRanked = (path: string, risks: readonly Risk[]): void => {
+  const onRanked = (application: string, risks: readonly Risk[]): void => {
     // An announcement below the preview would be erased with it.
     hasRisk ||= risks.length > 0 && process.stderr.isTTY
     progress.end()
-    preview.add(path, risks)
+    preview.add(application, risks)
   }
   const onProgress = (text: string): void => {
     poll?.()

@@ -18,7 +18,7 @@ type Terminal = Pick<typeof process.stderr, 'isTTY' | 'columns' | 'rows' | 'writ
 
 export interface Preview {
   /** Adds the risks of one application. The cursor must be at the start of the line below the preview. */
-  readonly add: (path: string, risks: readonly Risk[]) => void
+  readonly add: (application: string, risks: readonly Risk[]) => void
   readonly erase: () => void
 }
 
@@ -50,9 +50,9 @@ export function startPreview(terminal: Terminal = process.stderr, env = process.
     if (shownRows > 0) terminal.write(`\r\u001b[${shownRows}A\u001b[J`)
     shownRows = 0
   }
-  const add = (path: string, risks: readonly Risk[]): void => {
+  const add = (application: string, risks: readonly Risk[]): void => {
     if (!terminal.isTTY || env.TERM === 'dumb' || risks.length === 0) return
-    sentences.push(...risks.map((risk) => `${path}: ${riskSentence(risk)}`))
+    sentences.push(...risks.map((risk) => `${application}: ${riskSentence(risk)}`))
     // A pseudo-terminal may report a size of zero.
     const columns = terminal.columns || 80
     const text = previewText(sentences, columns, terminal.rows || 24)

@@ -10,6 +10,7 @@ import type { AcceptedFinding } from '../model/results/report.ts'
 import type { Risk } from '../model/risks/risk-report.ts'
 import { maskResult } from '../report/mask/mask-results.ts'
 import { canonicalRule } from '../rules/registry.ts'
+import { applicationFlagValue } from './choose.ts'
 import type { ApplyExceptions, GroupFindings } from './gate/exceptions.ts'
 import { untestedFindings } from './gate/untested.ts'
 import { oldRevisionOf, seenHarmOf } from './old-revision.ts'
@@ -85,7 +86,7 @@ export function examine(
   let risks = triage(blamedIn(model, outcomes), accept, isOld)
   const shown = shownGroups(groupsOf(risks.open), search.showsAll)
   search.onRanked?.(
-    maskResult(search.path, search.secrets),
+    maskResult(examined.map(applicationFlagValue).join(', '), search.secrets),
     shown.map((group) => riskOf(group, outcomes)),
   )
   // A search that the time has cut short says so itself.

@@ -40,8 +40,8 @@ export interface RiskSearch extends ModelRequest, PlanOptions, TrialOptions {
   readonly onProgress?: ((text: string) => void) | undefined
   /** Gets each kind of certain risk when it is first seen, before its fix is tried. */
   readonly onRisk?: ((risk: Risk) => void) | undefined
-  /** Gets the path of the application, and the risks that its report would show if no trial changed them, once all experiments have run. */
-  readonly onRanked?: ((path: string, risks: readonly Risk[]) => void) | undefined
+  /** Gets the name of the application, and the risks that its report would show if no trial changed them, once all experiments have run. */
+  readonly onRanked?: ((application: string, risks: readonly Risk[]) => void) | undefined
 }
 
 export interface FoundRisks {
