@@ -3,7 +3,6 @@
 import { IN_ORDER } from '../../engine/check/model/executor.ts'
 import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
 import type { Risk } from '../../engine/check/model/risks/risk-report.ts'
-import { riskSentence } from '../../engine/check/report/risks/wording.ts'
 import { type AllRisks, findAllRisks, type RiskOptions } from '../../engine/check/risks/find-risks.ts'
 import { loadRiskChange } from '../../engine/check/risks/load-change.ts'
 import { resolvedOptions } from '../../engine/check/run.ts'
@@ -14,7 +13,7 @@ import { optionsOf, poolOptions, readsPipe, withDownloads } from '../check/run-o
 import { diskFiles } from '../disk/files.ts'
 import { ONE_JOB, timeOf } from '../parallel/flags.ts'
 import type { PoolOptions } from '../parallel/pool.ts'
-import { printable, withoutWorkflowCommand } from '../process/printable.ts'
+import { printable } from '../process/printable.ts'
 import { startProgress } from '../process/progress.ts'
 import { deadlineAfter, searchBefore } from './deadline.ts'
 import { argvOf, asCheckArgs } from './flags.ts'
@@ -63,7 +62,7 @@ export const risksPoolOptions = (args: ParsedArgs, options: Options): PoolOption
 
 export const resolved = (options: Options): RiskOptions => ({ ...options, ...resolvedOptions(options.files, options) })
 
-/** It prints the first risk as soon as it is found. A terminal also gets a preview of the ranked risks, which the report then replaces. */
+/** Standard error gets the progress, and a preview of the risks. */
 export function withProgress<Result extends object>(
   search: (files: FileTree, options: RiskOptions) => Result,
   options: Options,
@@ -71,16 +70,11 @@ export function withProgress<Result extends object>(
 ): Result {
   const progress = startProgress()
   const preview = startPreview()
-  let hasRisk = false
   const onRisk = (risk: Risk): void => {
-    if (hasRisk) return
-    hasRisk = true
     progress.end()
-    console.error(withoutWorkflowCommand(printable(`First risk found: ${riskSentence(risk)}`)))
+    preview.announce(risk)
   }
   const onRanked = (application: string, risks: readonly Risk[]): void => {
-    // An announcement below the preview would be erased with it.
-    hasRisk ||= risks.length > 0 && process.stderr.isTTY
     progress.end()
     preview.add(application, risks)
   }

@@ -31,6 +31,15 @@ test('the risks of each application join those that are shown', async () => {
   ])
 })
 
+test('only the first risk is announced, and the ranked risks replace it', async () => {
+  const { preview, lines } = screen({ columns: 80 })
+  preview.announce(riskOf('db'))
+  preview.announce(riskOf('cache'))
+  expect((await lines()).slice(1)).toEqual(['First risk found: db is down when a node fails: it has a single replica.'])
+  preview.add('a', [riskOf('web')])
+  expect((await lines()).slice(2)).toEqual(['- a: web is down when a node fails: it has a single replica.'])
+})
+
 test('the risks that do not fit on the screen are counted', async () => {
   const { preview, lines } = screen()
   preview.add('a', ['a', 'b', 'c', 'd', 'e'].map(riskOf))

@@ -1,13 +1,13 @@
 /**
- * Shows the risks in a terminal while their fixes are being tried, which can take a third of the time. A trial can still change the cause
- * of a risk and their order, so the preview is erased when the report is ready.
+ * Shows risks before the report is ready: the first as soon as it is found, and in a terminal all of them while their fixes are tried. A
+ * later experiment or a trial can still change the cause of a risk and their order, so a terminal erases all this before the report.
  */
 
 import type { Risk } from '../../engine/check/model/risks/risk-report.ts'
 import { riskSentence } from '../../engine/check/report/risks/wording.ts'
 import { sum } from '../../engine/std/lists.ts'
 import { textWidth, wrapText } from '../../engine/std/wrap-text.ts'
-import { printable } from '../process/printable.ts'
+import { printable, withoutWorkflowCommand } from '../process/printable.ts'
 
 export const PREVIEW_HEADING = 'Risks so far, before their fixes are tried:'
 
@@ -16,8 +16,11 @@ const RESERVED_ROWS = 4
 
 type Terminal = Pick<typeof process.stderr, 'isTTY' | 'columns' | 'rows' | 'write'>
 
+/** The cursor must be at the start of the line below the preview. */
 export interface Preview {
-  /** Adds the risks of one application. The cursor must be at the start of the line below the preview. */
+  /** Shows the risk if it is the first. */
+  readonly announce: (risk: Risk) => void
+  /** Adds the ranked risks of one application. */
   readonly add: (application: string, risks: readonly Risk[]) => void
   readonly erase: () => void
 }
@@ -42,23 +45,34 @@ function previewText(sentences: readonly string[], columns: number, rows: number
   return text
 }
 
-/** It prints nothing unless the stream is a terminal that can move its cursor. */
 export function startPreview(terminal: Terminal = process.stderr, env = process.env): Preview {
+  const canErase = terminal.isTTY && env.TERM !== 'dumb'
   const sentences: string[] = []
+  let hasShownRisk = false
   let shownRows = 0
+  // A pseudo-terminal may report a size of zero.
+  const columns = (): number => terminal.columns || 80
   const erase = (): void => {
     if (shownRows > 0) terminal.write(`\r\u001b[${shownRows}A\u001b[J`)
     shownRows = 0
   }
-  const add = (application: string, risks: readonly Risk[]): void => {
-    if (!terminal.isTTY || env.TERM === 'dumb' || risks.length === 0) return
-    sentences.push(...risks.map((risk) => `${application}: ${riskSentence(risk)}`))
-    // A pseudo-terminal may report a size of zero.
-    const columns = terminal.columns || 80
-    const text = previewText(sentences, columns, terminal.rows || 24)
+  const replaceWith = (text: string): void => {
     erase()
     terminal.write(text)
-    shownRows = rowsOf(text, columns)
+    shownRows = rowsOf(text, columns())
+    hasShownRisk = true
   }
-  return { add, erase }
+  const announce = (risk: Risk): void => {
+    if (hasShownRisk) return
+    const text = printable(`First risk found: ${riskSentence(risk)}`)
+    if (canErase) replaceWith(wrapText(text, columns()))
+    else console.error(withoutWorkflowCommand(text))
+    hasShownRisk = true
+  }
+  const add = (application: string, risks: readonly Risk[]): void => {
+    if (!canErase || risks.length === 0) return
+    sentences.push(...risks.map((risk) => `${application}: ${riskSentence(risk)}`))
+    replaceWith(previewText(sentences, columns(), terminal.rows || 24))
+  }
+  return { announce, add, erase }
 }
