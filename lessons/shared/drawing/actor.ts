@@ -39,8 +39,8 @@ function circle({ icon, state, timeLeft }: ActorLook): ComponentChildren {
   )
 }
 
-/** A name such as `web A`, `web…55dzf` or `node-1`. */
-const NAME = /([a-z][\w-]* [A-Z]{1,2}\b|\w+(?:[-…]\w+)+)/
+/** A name such as `web A`, `web…55dzf` or `node-1`, or a time such as `18 s`. */
+const NAME = /([a-z][\w-]* [A-Z]{1,2}\b|\w+(?:[-…]\w+)+|\b\d+ (?:s\b|秒))/
 
 /** Wraps each name in an element, so that a line does not break inside it unless it is longer than the line. */
 const withWholeNames = (message: string): ComponentChildren =>

@@ -106,6 +106,16 @@ function sharesEarlierLabel(layout: Layout, route: Route): boolean {
     .some((other) => Math.abs(other.x - x) < textWidth(text) && Math.abs(other.y - y) < LABEL_HEIGHT)
 }
 
+/** Where the labels of links are, so that what is drawn above the drawing can keep clear of them. */
+export const labelAreasOf = (layout: Layout): readonly Rectangle[] =>
+  layout.routes
+    .filter((route) => route.link.label && !sharesEarlierLabel(layout, route))
+    .map((route) => {
+      const { x, y } = labelInView(layout, route)
+      const width = textWidth(route.link.label)
+      return { x: x - width / 2, y: y - LABEL_HEIGHT / 2, width, height: LABEL_HEIGHT }
+    })
+
 function label({ layout }: Canvas, route: Route): ComponentChildren {
   if (sharesEarlierLabel(layout, route)) return null
   const { x, y } = labelInView(layout, route)

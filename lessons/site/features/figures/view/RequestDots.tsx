@@ -2,6 +2,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import type { Layout } from '#shared/drawing/layout.ts'
+import { labelAreasOf } from '#shared/drawing/links.ts'
 import { prefersReducedMotion } from '../../../platform/preferences.ts'
 import { SERVICE_ID } from '../board-ids.ts'
 import { type Dot, dotsFor, drawDots, isVisibleAt, type Surface } from './request-dots.ts'
@@ -36,12 +37,13 @@ export function RequestDots({ figure, frame, layout }: ViewProps & { readonly la
     const element = canvas.current!
     const surface = surfaceOf(element)
     const service = layout.places.get(SERVICE_ID)
+    const inFront = [...(service ? [service] : []), ...labelAreasOf(layout)]
     const draw = (): void => {
       const now = performance.now()
       dots.current = dots.current.filter((dot) => isVisibleAt(dot, now))
       drawDots(surface, dots.current, now)
-      // Requests pass behind the Service.
-      if (service) surface.context.clearRect(service.x, service.y, service.width, service.height)
+      // Requests pass behind the Service, and behind labels such as `unreachable`.
+      for (const { x, y, width, height } of inFront) surface.context.clearRect(x, y, width, height)
       element.toggleAttribute('data-moving', dots.current.length > 0)
       if (dots.current.length > 0) scheduled = requestAnimationFrame(draw)
     }
