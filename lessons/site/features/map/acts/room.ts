@@ -21,8 +21,8 @@ const NARROW_TOPICS: readonly Topic[] = [
 ]
 const LEAST_WIDTHS = { narrow: 440, wide: 660 }
 
-/** The strip above a phone's terminal has no room for actors. */
-const LEAST_HEIGHT = 250
+/** A panel beside the drawing still fits above the open terminal of a small laptop. The strip above a phone's terminal has no room for actors. */
+const LEAST_HEIGHTS = { beside: 230, below: 250 }
 
 export interface Division {
   readonly actsPosition: 'beside' | 'below' | 'none'
@@ -35,12 +35,13 @@ export const withoutActsPanel = (pane: Room): Division => ({ actsPosition: 'none
 
 /** Puts the panel of acts beside the drawing if that leaves the drawing wide enough, and else below it. A very low pane gets no panel. */
 export function withActsPanel(pane: Room, { view, topic }: MapSubject): Division {
-  if (pane.height < LEAST_HEIGHT) return withoutActsPanel(pane)
+  if (pane.height < LEAST_HEIGHTS.beside) return withoutActsPanel(pane)
   const isNarrow = view === 'nodes' || !topic || NARROW_TOPICS.includes(topic)
   const width = pane.width - ACTOR.width
   const height = pane.height - CLOCK_HEIGHT
   if (width >= LEAST_WIDTHS[isNarrow ? 'narrow' : 'wide'])
     return { actsPosition: 'beside', places: Math.floor(height / ACTOR.height), drawing: { width, height } }
+  if (pane.height < LEAST_HEIGHTS.below) return withoutActsPanel(pane)
   const places = Math.max(1, Math.floor(pane.width / ACTOR.width))
   return { actsPosition: 'below', places, drawing: { width: pane.width, height: height - ACTOR.height } }
 }
