@@ -154,7 +154,7 @@ export function triedProgramsLine(facts: readonly ProgramFact[]): string {
     ...(has('call') ? [`make their calls (${namedCalls})`] : []),
     ...(has('shutdown') ? ['go on after SIGTERM'] : []),
   ]
-  return `Where no image rule says otherwise, your programs could also ${joinWords(behaviours, 'and')}.`
+  return `Where no image rule says otherwise, kubefold also tried programs that ${joinWords(behaviours, 'and')}.`
 }
 
 /** Which other programs than the plain stand-in fail in the run of a counterexample. */

@@ -150,7 +150,7 @@ const EN = {
   },
   repairIntro: (budget: AttackBudget) =>
     `Edit the files until the promise holds in every case with ${boundText(budget).en}. To add an object, write it below a line with \`---\`.`,
-  requirementsIntro: 'More lists what else the promise requires.',
+  requirementsIntro: 'The menu “More” lists what else the promise requires.',
   requirements: 'Also required',
   outdated:
     'This promise has changed since you edited these files. To get its current files, choose More and then Reset.',

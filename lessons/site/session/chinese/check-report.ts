@@ -19,7 +19,7 @@ const SENTENCES: Patterns = {
   '? undecided: {} ({*})': '? 无法判定（undecided）：{}（{}）',
   '? {*}: {}': '? {}：{}',
   'held for {n} {}(s)': '对{}个{}成立',
-  'Where no image rule says otherwise, your programs could also take {} to start and go on after SIGTERM.':
+  'Where no image rule says otherwise, kubefold also tried programs that take {} to start and go on after SIGTERM.':
     '在镜像规则没有说明的地方，还尝试了这些情形：程序需要{}才能启动，以及收到 SIGTERM 后继续运行。',
   'Question: {*}': '问题：{}',
   'Reason: {*}.': '提问的原因：{}。',
