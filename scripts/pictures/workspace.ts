@@ -41,8 +41,9 @@ export async function workspace(): Promise<Buffer> {
     await stopClockAtStart(page)
     // The Map and the terminal get the room to show all of their text.
     await moveSplitter(page, 'vertical', 'ArrowLeft', 2)
-    await moveSplitter(page, 'horizontal', 'ArrowUp', 4)
     await runCommand(page, 'kubectl apply -f shop/')
+    // The terminal has a splitter only once a typed command has opened it.
+    await moveSplitter(page, 'horizontal', 'ArrowDown', 8)
     await page.getByRole('button', { name: 'Wait 30 seconds' }).click()
     await page.locator('.stage-actions').getByText('00:30').waitFor()
     const id = await page.locator('.map [data-id^="pods default/web-"]').first().getAttribute('data-id')
