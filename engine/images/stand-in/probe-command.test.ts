@@ -1,6 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { certainSuccessOf } from './probe-command.ts'
+import { withoutOptimizations } from '../../std/cache.ts'
+import { certainSuccessOf as cachedSuccessOf } from './probe-command.ts'
+
+/** A cached result would hide the bugs that `npm run mutate` plants. */
+const certainSuccessOf = (argv) => withoutOptimizations(() => cachedSuccessOf(argv))
 
 /** Whether the real bash succeeds, both if `check` succeeds and if it fails. */
 const alwaysSucceedsInBash = (script) =>
