@@ -3,12 +3,18 @@
  * runs such a command in place of the stand-in, which would succeed. A whole command line in place of an executable fails too.
  */
 import { parseScript } from '../../shell/parse.ts'
-import type { Script } from '../../shell/syntax.ts'
+import type { Pipeline, Script } from '../../shell/syntax.ts'
 import { baseName } from '../file-tree.ts'
-import { EXIT_ON_ERROR, scriptCallOf, simpleCommandOf, TRIVIAL_COMMANDS } from './script-call.ts'
+import { EXIT_ON_ERROR, literalText, scriptCallOf, TRIVIAL_COMMANDS } from './script-call.ts'
 
 /** Commands after which the rest of a script may not decide its exit code. */
 const DIVERTING_COMMANDS: readonly string[] = ['', 'exec', 'eval', 'source', '.', 'trap', 'kill', 'return', 'command']
+
+/** Empty unless the pipeline is one simple command. */
+function simpleCommandOf({ negated, commands }: Pipeline): readonly string[] {
+  const [command] = commands
+  return !negated && commands.length === 1 && command?.kind === 'simple' ? command.words.map(literalText) : []
+}
 
 /** An option that is turned off, or that needs expansion, may be `errexit`. */
 function exitsOnErrorAfterSet(args: readonly string[], before: boolean): boolean {

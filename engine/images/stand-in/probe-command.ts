@@ -52,8 +52,10 @@ interface Shell {
 /** Besides the trivial commands, these succeed in any image if they get no arguments. */
 const HARMLESS_COMMANDS: readonly string[] = ['ls', 'pwd', 'id', 'whoami', 'hostname', 'uname', 'env', 'ps']
 
-/** These succeed whatever they read from a pipe, unless an argument names a file. */
-const FILTERS: readonly string[] = ['cat', 'head', 'tail', 'tee', 'wc', 'sort', 'uniq']
+/** At the end of a pipeline, these succeed whatever they read, unless they also open a file. */
+const FILTERS: readonly string[] = ['cat', 'head', 'tail', 'tee', 'wc', 'sort', 'uniq', 'cut', 'tr']
+
+const ALWAYS_OPEN_FILE = /^\/dev\/(?:null|stdout|stderr)$/
 
 /** These may end the shell, or change how it ends. */
 const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', 'kill', 'return']
@@ -71,13 +73,21 @@ function afterProgram([program = '', ...args]: readonly string[], before: Paths)
   if (name === 'false') return failing(before)
   if (name === 'sleep') return afterSleep(args, before)
   const isHarmless = HARMLESS_COMMANDS.includes(name) && args.length === 0
-  const isFilter = FILTERS.includes(name) && args.every((arg) => /^(?:-\w+|\d+)$/.test(arg))
-  return TRIVIAL_COMMANDS.includes(name) || isHarmless || isFilter ? succeeding(before) : undecided(before)
+  return TRIVIAL_COMMANDS.includes(name) || isHarmless ? succeeding(before) : undecided(before)
 }
 
 /** Opening a file or `/dev/tcp` may fail, and so may a write to the descriptor that was meant to have it. */
 const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
-  literalText(target) !== '/dev/null' && !(kind === '>&' && /^[12-]$/.test(literalText(target)))
+  !ALWAYS_OPEN_FILE.test(literalText(target)) && !(kind === '>&' && /^[12-]$/.test(literalText(target)))
+
+const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.redirects.some(mayFailToRedirect)
+
+/** An argument may be a file if it is a path, or if it needs expansion. */
+function isHarmlessFilter(node: Node): boolean {
+  const [program = '', ...args] = node.kind === 'simple' ? node.words.map(literalText) : []
+  const mayBeFile = (arg: string): boolean => arg === '' || (/\/\w/.test(arg) && !ALWAYS_OPEN_FILE.test(arg))
+  return FILTERS.includes(baseName(program)) && !args.some(mayBeFile) && !hasRiskyRedirect(node)
+}
 
 function exit(shell: Shell, paths: Paths): Paths {
   shell.exits = union(shell.exits, paths)
@@ -90,14 +100,16 @@ function setOptions(shell: Shell, options: readonly string[]): void {
   shell.hasPipefail ||= options.some((option) => option === '' || option === 'pipefail')
 }
 
-function followSimpleCommand(words: readonly string[], shell: Shell, before: Paths): Paths {
+function followSimpleCommand(node: Extract<Node, { kind: 'simple' }>, shell: Shell, before: Paths): Paths {
+  const words = node.words.map(literalText)
   const [program = '', ...args] = words
   if (program === 'exit' && args.length === 0) return exit(shell, before)
   if (program === 'exit') return exit(shell, args[0] === '0' ? succeeding(before) : undecided(before))
-  // Without a program, `exec` opens descriptors, and a POSIX shell exits if that fails.
-  if (program === 'exec') return exit(shell, args.length > 0 ? afterProgram(args, before) : undecided(before))
+  if (program === 'exec' && args.length > 0) return exit(shell, afterProgram(args, before))
+  // Without a program, `exec` only opens descriptors, and a POSIX shell exits if that fails.
+  if (program === 'exec') return hasRiskyRedirect(node) ? exit(shell, undecided(before)) : succeeding(before)
   if (UNFOLLOWED_COMMANDS.includes(program)) return exit(shell, undecided(before))
-  if (program === 'set') setOptions(shell, args)
+  if (program === 'set' && earliest(before) !== NEVER) setOptions(shell, args)
   return afterProgram(words, before)
 }
 
@@ -126,7 +138,7 @@ function inSubshell(shell: Shell, follow: (subshell: Shell) => Paths): Paths {
 function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
   switch (node.kind) {
     case 'simple':
-      return followSimpleCommand(node.words.map(literalText), shell, before)
+      return followSimpleCommand(node, shell, before)
     case 'group':
       return followScript(node.body, shell, before, isTested)
     case 'subshell':
@@ -144,13 +156,17 @@ function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean):
 /** @param isTested The command is a condition, or precedes `&&` or `||`, so that `set -e` does not apply in it. */
 function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
   const after = followBody(node, shell, before, isTested)
-  return 'redirects' in node && node.redirects.some(mayFailToRedirect) ? union(after, failing(before)) : after
+  return hasRiskyRedirect(node) ? union(after, failing(before)) : after
 }
 
 /** The last command of a pipeline decides its status, unless `pipefail` is on. */
 function followPipeline({ negated, commands }: Pipeline, shell: Shell, before: Paths, isTested: boolean): Paths {
-  const followLast = (within: Shell): Paths => followCommand(commands.at(-1)!, within, before, isTested || negated)
-  const followPiped = (): Paths => (shell.hasPipefail ? undecided(before) : inSubshell(shell, followLast))
+  const last = commands.at(-1)!
+  const followLast = (within: Shell): Paths => followCommand(last, within, before, isTested || negated)
+  const followPiped = (): Paths => {
+    if (shell.hasPipefail) return undecided(before)
+    return isHarmlessFilter(last) ? succeeding(before) : inSubshell(shell, followLast)
+  }
   const after = commands.length > 1 ? followPiped() : followLast(shell)
   if (negated) return { success: after.failure, failure: after.success }
   if (isTested || !shell.exitsOnError) return after

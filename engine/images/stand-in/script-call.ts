@@ -1,5 +1,5 @@
 /** Reads a command such as `sh -ec "…"` without running it, for `failing-command.ts` and `probe-command.ts`. */
-import type { Pipeline, Word } from '../../shell/syntax.ts'
+import type { Word } from '../../shell/syntax.ts'
 import { baseName } from '../file-tree.ts'
 
 const SHELLS = /^(?:ba|da|a)?sh$/
@@ -12,12 +12,6 @@ export const EXIT_ON_ERROR = /^(?:-[a-zA-Z]*e[a-zA-Z]*|errexit)$/
 /** '' if the word needs expansion. */
 export const literalText = (word: Word): string =>
   word.every((part) => part.kind === 'text') ? word.map(({ text }) => text).join('') : ''
-
-/** Empty unless the pipeline is one simple command. */
-export function simpleCommandOf({ negated, commands }: Pipeline): readonly string[] {
-  const [command] = commands
-  return !negated && commands.length === 1 && command?.kind === 'simple' ? command.words.map(literalText) : []
-}
 
 interface ScriptCall {
   readonly options: readonly string[]
