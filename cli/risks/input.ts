@@ -2,7 +2,6 @@
 
 import { IN_ORDER } from '../../engine/check/model/executor.ts'
 import type { FileTree } from '../../engine/check/model/files/file-tree.ts'
-import type { Risk } from '../../engine/check/model/risks/risk-report.ts'
 import { type AllRisks, findAllRisks, type RiskOptions } from '../../engine/check/risks/find-risks.ts'
 import { loadRiskChange } from '../../engine/check/risks/load-change.ts'
 import { resolvedOptions } from '../../engine/check/run.ts'
@@ -69,15 +68,7 @@ export function withProgress<Result extends object>(
   poll?: () => void,
 ): Result {
   const progress = startProgress()
-  const preview = startPreview()
-  const onRisk = (risk: Risk): void => {
-    progress.end()
-    preview.announce(risk)
-  }
-  const onRanked = (application: string, risks: readonly Risk[]): void => {
-    progress.end()
-    preview.add(application, risks)
-  }
+  const { announce: onRisk, add: onRanked, erase } = startPreview(progress.end)
   const onProgress = (text: string): void => {
     poll?.()
     progress.update(() => printable(text))
@@ -88,7 +79,7 @@ export function withProgress<Result extends object>(
     )
   } finally {
     progress.end()
-    preview.erase()
+    erase()
   }
 }
 

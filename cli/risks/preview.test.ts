@@ -8,7 +8,7 @@ const riskOf = (name) => ({ effect: `${name} is down`, trigger: 'a node fails', 
 function screen({ columns = 40, rows = 12, isTTY = true, env = {} } = {}) {
   const terminal = new xterm.Terminal({ cols: columns, rows, convertEol: true, allowProposedApi: true })
   terminal.write('$ kubefold risks .\n')
-  const preview = startPreview({ isTTY, columns, rows, write: (text) => terminal.write(text) }, env)
+  const preview = startPreview(() => {}, { isTTY, columns, rows, write: (text) => terminal.write(text) }, env)
   async function lines() {
     await new Promise((resolve) => terminal.write('', resolve))
     const { active } = terminal.buffer

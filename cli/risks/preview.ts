@@ -16,7 +16,6 @@ const RESERVED_ROWS = 4
 
 type Terminal = Pick<typeof process.stderr, 'isTTY' | 'columns' | 'rows' | 'write'>
 
-/** The cursor must be at the start of the line below the preview. */
 export interface Preview {
   /** Shows the risk if it is the first. */
   readonly announce: (risk: Risk) => void
@@ -45,7 +44,12 @@ function previewText(sentences: readonly string[], columns: number, rows: number
   return text
 }
 
-export function startPreview(terminal: Terminal = process.stderr, env = process.env): Preview {
+/** @param clearProgress Removes the progress line, which is below the preview. */
+export function startPreview(
+  clearProgress: () => void,
+  terminal: Terminal = process.stderr,
+  env = process.env,
+): Preview {
   const canErase = terminal.isTTY && env.TERM !== 'dumb'
   const sentences: string[] = []
   let hasShownRisk = false
@@ -53,6 +57,7 @@ export function startPreview(terminal: Terminal = process.stderr, env = process.
   // A pseudo-terminal may report a size of zero.
   const columns = (): number => terminal.columns || 80
   const erase = (): void => {
+    clearProgress()
     if (shownRows > 0) terminal.write(`\r\u001b[${shownRows}A\u001b[J`)
     shownRows = 0
   }
@@ -65,6 +70,7 @@ export function startPreview(terminal: Terminal = process.stderr, env = process.
   const announce = (risk: Risk): void => {
     if (hasShownRisk) return
     const text = printable(`First risk found: ${riskSentence(risk)}`)
+    clearProgress()
     if (canErase) replaceWith(wrapText(text, columns()))
     else console.error(withoutWorkflowCommand(text))
     hasShownRisk = true

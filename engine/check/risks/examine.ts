@@ -85,8 +85,10 @@ export function examine(
     old?.hasHarm(seenHarmOf(outcomes.get(experiment)!.result, symptom, suspect)) === true
   let risks = triage(blamedIn(model, outcomes), accept, isOld)
   const shown = shownGroups(groupsOf(risks.open), search.showsAll)
+  // As in the report, a group of applications has the name of its first.
+  const [name = search.path] = examined.map(applicationFlagValue)
   search.onRanked?.(
-    maskResult(examined.map(applicationFlagValue).join(', '), search.secrets),
+    maskResult(name, search.secrets),
     shown.map((group) => riskOf(group, outcomes)),
   )
   // A search that the time has cut short says so itself.
