@@ -185,6 +185,9 @@ test.each([
   [736, 380, 'policies', 'below'],
   [390, 600, undefined, 'below'],
   [390, 150, undefined, 'none'],
+  [738, 243, undefined, 'beside'],
+  [738, 229, undefined, 'none'],
+  [390, 243, undefined, 'none'],
 ])('in a pane of %d by %d with the topic %s, the actors are %s', (width, height, topic, expected) => {
   expect(withActsPanel({ width, height }, { view: 'applications', topic }).actsPosition).toBe(expected)
 })
