@@ -78,7 +78,6 @@ export function withProgress<Result extends object>(
       search(options.files, { onRisk, onRanked, ...resolved(options), executor, onProgress }),
     )
   } finally {
-    progress.end()
     erase()
   }
 }

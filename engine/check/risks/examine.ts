@@ -85,7 +85,7 @@ export function examine(
     old?.hasHarm(seenHarmOf(outcomes.get(experiment)!.result, symptom, suspect)) === true
   let risks = triage(blamedIn(model, outcomes), accept, isOld)
   const shown = shownGroups(groupsOf(risks.open), search.showsAll)
-  // As in the report, a group of applications has the name of its first.
+  // As in the report, a group of applications is named after its first application.
   const [name = search.path] = examined.map(applicationFlagValue)
   search.onRanked?.(
     maskResult(name, search.secrets),

@@ -82,6 +82,8 @@ test.each([
   'exec 3<>/no/such/folder/file; echo ping >&3',
   'echo ping >&7',
   'cat 1',
+  'check | tail -1 no-such.log',
+  'check | cat /.no-such-file',
   'OPTION=-e; set $OPTION; check; true',
   'set -Eeuo pipefail; check; echo ok',
   'check | head -1 > /no/such/folder/file',

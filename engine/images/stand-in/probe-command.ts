@@ -82,11 +82,13 @@ const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
 
 const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.redirects.some(mayFailToRedirect)
 
-/** An argument may be a file if it is a path, or if it needs expansion. */
+/** Any argument but an option or a number may be a file. Those of `cut` and `tr` are usually characters. */
 function isHarmlessFilter(node: Node): boolean {
   const [program = '', ...args] = node.kind === 'simple' ? node.words.map(literalText) : []
-  const mayBeFile = (arg: string): boolean => arg === '' || (/\/\w/.test(arg) && !ALWAYS_OPEN_FILE.test(arg))
-  return FILTERS.includes(baseName(program)) && !args.some(mayBeFile) && !hasRiskyRedirect(node)
+  const name = baseName(program)
+  const mayBeFile = (arg: string): boolean => !/^[-+\d]/.test(arg) && !ALWAYS_OPEN_FILE.test(arg)
+  const mayOpenFile = name !== 'cut' && name !== 'tr' && args.some(mayBeFile)
+  return FILTERS.includes(name) && !mayOpenFile && !hasRiskyRedirect(node)
 }
 
 function exit(shell: Shell, paths: Paths): Paths {

@@ -6,8 +6,8 @@
  * or a `range` gets another dot, so the very common `toYaml .` there prints only values. A named template may be called with the context,
  * so it is taken to start with it too.
  *
- * Left out: a context that a named template gets as a field of its argument, as in `toJson .root`. Nor does `printf` count in a
- * named template, because it usually formats a text there.
+ * Left out: a context that a named template gets as a field of its argument, as in `toJson .root`. `printf` in a named template is
+ * also left out, because it usually formats a string there.
  */
 
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
