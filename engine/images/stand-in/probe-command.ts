@@ -82,13 +82,18 @@ const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
 
 const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.redirects.some(mayFailToRedirect)
 
-/** Any argument but an option or a number may be a file. Those of `cut` and `tr` are usually characters. */
+/** A number or a list of fields such as `+2` or `1,3`, or a delimiter such as `:`. */
+const OPTION_VALUE = /^(?:\+?\d[\d,-]*|\W)$/
+
+/** An option may name a file too, as `--output=/tmp/sorted` does. */
+const mayNameFile = (arg: string): boolean =>
+  arg.startsWith('-') ? /\/\w/.test(arg) : !OPTION_VALUE.test(arg) && !ALWAYS_OPEN_FILE.test(arg)
+
+/** True of `head -n 1`, but not of `head app.log`, which fails if that file is missing. `tr` never takes a file. */
 function isHarmlessFilter(node: Node): boolean {
   const [program = '', ...args] = node.kind === 'simple' ? node.words.map(literalText) : []
   const name = baseName(program)
-  const mayBeFile = (arg: string): boolean => !/^[-+\d]/.test(arg) && !ALWAYS_OPEN_FILE.test(arg)
-  const mayOpenFile = name !== 'cut' && name !== 'tr' && args.some(mayBeFile)
-  return FILTERS.includes(name) && !mayOpenFile && !hasRiskyRedirect(node)
+  return FILTERS.includes(name) && (name === 'tr' || !args.some(mayNameFile)) && !hasRiskyRedirect(node)
 }
 
 function exit(shell: Shell, paths: Paths): Paths {
