@@ -84,12 +84,11 @@ export function examine(
   const isOld = ({ experiment, symptom, suspect }: Blamed): boolean =>
     old?.hasHarm(seenHarmOf(outcomes.get(experiment)!.result, symptom, suspect)) === true
   let risks = triage(blamedIn(model, outcomes), accept, isOld)
-  const shown = shownGroups(groupsOf(risks.open), search.showsAll)
   // As in the report, a group of applications is named after its first application.
   const [name = search.path] = examined.map(applicationFlagValue)
   search.onRanked?.(
     maskResult(name, search.secrets),
-    shown.map((group) => riskOf(group, outcomes)),
+    shownGroups(groupsOf(risks.open), search.showsAll).map((group) => riskOf(group, outcomes)),
   )
   // A search that the time has cut short says so itself.
   const isCutShort = outcomes.size < plan.experiments.length

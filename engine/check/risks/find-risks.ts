@@ -73,7 +73,7 @@ const workloadCountOf = ({ examinations }: Examinations): number =>
 function examineAll(files: FileTree, options: RiskOptions, limit: number): AllRisks {
   const input = examinationsOf(files, options)
   const { revision, examinations, secrets } = input
-  if (workloadCountOf(input) >= MANY_WORKLOADS) options.executor?.expectSlowWork?.()
+  if (options.executor?.expectSlowWork && workloadCountOf(input) >= MANY_WORKLOADS) options.executor.expectSlowWork()
   const applyExceptions = exceptionsOf(files, options, revision.applications)
   const found: (FoundRisks & GroupFindings)[] = []
   const waiting: ReturnType<typeof examine>[] = []

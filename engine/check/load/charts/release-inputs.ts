@@ -37,8 +37,9 @@ const mayReadApiVersions = (text: string): boolean => NAMES_API_VERSIONS.test(te
 export const textOfValues = memoize((values: ValueMap): string => stringifyJson(toJson(values)))
 
 /** Undoes JSON's escapes of quotes and line breaks, so that the templates in the values can be parsed. */
-const templatesInValues = (values: ValueMap): string =>
-  textOfValues(values).replaceAll('\\"', '"').replaceAll('\\n', '\n')
+const templatesInValues = memoize((values: ValueMap): string =>
+  textOfValues(values).replaceAll('\\"', '"').replaceAll('\\n', '\n'),
+)
 
 /**
  * The Secret of a release holds 1 MiB (see `helm/release-size.ts`). Files or values below this size can tip it over that limit only if the
