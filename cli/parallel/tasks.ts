@@ -1,6 +1,9 @@
 /**
- * Shares a list of tasks between the threads (`TaskList` in `engine/check/model/executor.ts`). Unlike the items of a batch, tasks are known
- * only to the main thread. So it sends the list to every worker, with a counter in shared memory from which all threads claim tasks.
+ * Shares a list of tasks between the threads (`TaskList` in `engine/check/model/executor.ts`).
+ *
+ * Most parallel work is a batch, such as the experiments of `kubefold risks`, which every thread can list for itself from the input. But
+ * which fixes to try depends on the results of all experiments, and only the main thread has those. So it sends that list to every worker,
+ * with a counter in shared memory from which all threads claim tasks. `batch` says which experiments the tasks refer to.
  */
 
 import { receiveMessageOnPort } from 'node:worker_threads'
@@ -21,7 +24,7 @@ const claimTask = ({ next }: PostedTasks): number => Atomics.add(next, 0, 1)
 export function shareTasks<Task, Result>(workers: Workers, id: number, list: TaskList<Task, Result>): void {
   const { batch, tasks, perform, onResult } = list
   const posted: PostedTasks = { id, batch, tasks, next: new Int32Array(new SharedArrayBuffer(4)) }
-  // This thread would only wait while a worker performed a single task.
+  // A single task is not sent, because this thread would just wait for it.
   if (tasks.length > 1) workers.post(posted)
   const open = new Set(tasks.keys())
   const finish = (index: number, result: Result): void => {
@@ -60,7 +63,7 @@ export function serveTasks<Task, Result>(
     const { id, batch, tasks, next } = posted
     // The list may be an old one, which arrived while this thread was busy.
     if (Atomics.load(next, 0) >= tasks.length) continue
-    // This can be slow, so it comes before any claim, for which the main thread would have to wait.
+    // This may have to plan the experiments again. If a task were claimed first, the main thread would wait for its result meanwhile.
     const perform = performerFor(batch)
     for (let index = claimTask(posted); index < tasks.length; index = claimTask(posted))
       send(id, index, perform(tasks[index]!))

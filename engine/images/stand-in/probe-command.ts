@@ -4,6 +4,8 @@
  *
  * The programs of the image cannot run, so each of them may succeed or fail. A script is therefore followed along all its paths at once.
  * A loop, a `case` or a command such as `eval` is not followed, and counts as a way to fail.
+ *
+ * Left out: errors of the shell or of a harmless command that do not depend on the application, such as `echo ${UNSET:?}` or `sort -c`.
  */
 import { sleepsIn } from '../../kinds/core/pod/lifecycle.ts'
 import { parseScript } from '../../shell/parse.ts'
@@ -41,7 +43,7 @@ const succeeding = (before: Paths): Paths => ({ success: earliest(before), failu
 const failing = (before: Paths): Paths => ({ success: NEVER, failure: earliest(before) })
 const undecided = (before: Paths): Paths => union(succeeding(before), failing(before))
 
-/** A shell or a subshell. An option counts from the point at which it may be on, even if a later command turns it off. */
+/** A shell or a subshell. Once `set -e` or `set -o pipefail` may have run, it stays in effect, so `set +e` is ignored. */
 interface Shell {
   exitsOnError: boolean
   hasPipefail: boolean
@@ -60,14 +62,14 @@ const ALWAYS_OPEN_FILE = /^\/dev\/(?:null|stdout|stderr)$/
 /** These may end the shell, or change how it ends. */
 const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', 'kill', 'return']
 
-/** A sleep of unknown length may be the user's way to wait for the application, so it counts like any other program. */
+/** `sleep 5` succeeds after five seconds. The length of `sleep $DELAY` is unknown, so it is treated like a program that may fail. */
 function afterSleep(args: readonly string[], before: Paths): Paths {
   const [sleep] = args.length === 1 ? sleepsIn(`sleep ${args[0]}`) : []
   if (!sleep || sleep.isGuess) return undecided(before)
   return { success: earliest(before) + Math.round(sleep.seconds * 1000), failure: NEVER }
 }
 
-/** A word that needs expansion is ''. */
+/** The paths after a program has run. An unknown one may succeed or fail, and so may one such as `$CHECK`, whose name is '' here. */
 function afterProgram([program = '', ...args]: readonly string[], before: Paths): Paths {
   const name = baseName(program)
   if (name === 'false') return failing(before)
@@ -76,7 +78,7 @@ function afterProgram([program = '', ...args]: readonly string[], before: Paths)
   return TRIVIAL_COMMANDS.includes(name) || isHarmless ? succeeding(before) : undecided(before)
 }
 
-/** Opening a file or `/dev/tcp` may fail, and so may a write to the descriptor that was meant to have it. */
+/** `> /dev/tcp/localhost/80` may fail. So may `>&3`, if an earlier command could not open descriptor 3. `2>&1` cannot fail. */
 const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
   !ALWAYS_OPEN_FILE.test(literalText(target)) && !(kind === '>&' && /^[12-]$/.test(literalText(target)))
 
@@ -120,7 +122,10 @@ function followSimpleCommand(node: Extract<Node, { kind: 'simple' }>, shell: She
   return afterProgram(words, before)
 }
 
-/** Each branch gets the paths on which its condition succeeds, and the others go on to the next condition. */
+/**
+ * Each branch gets the paths on which its condition succeeds, and the others go on to the next condition.
+ * @param isTested Here and below: the command is a condition, or precedes `&&` or `||`, so that `set -e` does not apply in it.
+ */
 function followIf(node: Extract<Node, { kind: 'if' }>, shell: Shell, before: Paths, isTested: boolean): Paths {
   let finished = NO_PATH
   let remaining = before
@@ -160,7 +165,6 @@ function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean):
   }
 }
 
-/** @param isTested The command is a condition, or precedes `&&` or `||`, so that `set -e` does not apply in it. */
 function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
   const after = followBody(node, shell, before, isTested)
   return hasRiskyRedirect(node) ? union(after, failing(before)) : after

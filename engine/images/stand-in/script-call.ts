@@ -9,7 +9,7 @@ export const TRIVIAL_COMMANDS: readonly string[] = ['echo', 'printf', 'sleep', '
 
 export const EXIT_ON_ERROR = /^(?:-[a-zA-Z]*e[a-zA-Z]*|errexit)$/
 
-/** '' if the word needs expansion. */
+/** The text of a word, such as `ok` for `"ok"`. It is '' if the shell would have to expand the word, as it does `$HOME`. */
 export const literalText = (word: Word): string =>
   word.every((part) => part.kind === 'text') ? word.map(({ text }) => text).join('') : ''
 
@@ -18,7 +18,10 @@ interface ScriptCall {
   readonly text: string
 }
 
-/** The script of a command such as `sh -ec "…"`. A shell behind a wrapper does not count, because the wrapper decides the exit code. */
+/**
+ * The options and the script of a command such as `sh -ec "…"`. Undefined for `timeout 5 sh -c "…"`, because `timeout`, and not the
+ * script, decides the exit code there.
+ */
 export function scriptCallOf([program = '', ...args]: readonly string[]): ScriptCall | undefined {
   const scriptIndex = args.findIndex((arg) => !/^(?:-|pipefail$|errexit$)/.test(arg))
   const options = args.slice(0, scriptIndex)

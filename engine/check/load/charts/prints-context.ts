@@ -1,19 +1,20 @@
 /**
  * Tells whether a Helm template may print its whole context, as `{{ toJson . | sha256sum }}` does. Its output then depends on all files of
  * the chart and on the cluster's APIs, although it names neither `.Files` nor `.Capabilities`.
+ * `--base` must then take a change of any of those for a change of the release (`release-inputs.ts`).
  *
- * The context starts in the dot and in `$`, and is followed through variables and functions such as `dict` and `omit`. The body of a `with`
- * or a `range` gets another dot, so the very common `toYaml .` there prints only values. A named template may be called with the context,
- * so it is taken to start with it too.
+ * At the top of a template, both `.` and `$` are the context. From there it is followed through variables, as in `$root := .`, and through
+ * functions such as `dict` and `omit`. Inside `with .Values.labels`, the dot is those labels, so the very common `toYaml .` there does not
+ * count. Any named template is assumed to be called with the context.
  *
- * Left out: a context that a named template gets as a field of its argument, as in `toJson .root`. `printf` in a named template is
- * also left out, because it usually formats a string there.
+ * Left out: `toJson .root` in a named template whose caller passes `dict "root" $`, and `printf` in a named template, where it usually
+ * formats a string. The result is false for these, so `--base` can miss a change that they print.
  */
 
 import { catchTemplateOrLimitError, isTemplateError } from '../../../lang/go-template/errors.ts'
 import { type Node, type Operand, type Pipeline, parseDefinitions } from '../../../lang/go-template/parser.ts'
 
-/** Functions such as `toJson` and `mustToYaml`. It also finds them in a text. */
+/** Functions such as `toJson` and `mustToYaml`. It is matched against the name of a function, and against a whole file. */
 const CONVERSION = /\b(?:to|mustTo)[A-Z]/
 
 /** Functions such as `printf`. */
@@ -26,7 +27,7 @@ const NARROWING_FUNCTIONS: readonly string[] = ['include', 'tpl', 'index', 'get'
 interface Scope {
   readonly isInDot: boolean
   readonly variables: Set<string>
-  /** False in a named template, which often gets a text as its dot, and formats that. */
+  /** Whether `printf "%v" .` counts as printing the context. It does not in a named template. */
   readonly countsFormatting: boolean
   readonly onPrint: () => void
 }

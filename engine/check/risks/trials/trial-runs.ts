@@ -16,14 +16,14 @@ import type { Measured } from './judge.ts'
 
 export interface TrialRunOptions extends GeneratedCheckOptions {
   readonly executor?: Executor | undefined
-  /** The id under which the executor gets the experiments. */
+  /** The id of the executor's `Batch` that has these experiments. It tells a worker which application a task belongs to. */
   readonly batch?: number
 }
 
 export interface TrialRunRequest {
   readonly planned: PlannedExperiment
   readonly changes: readonly ObjectChange[]
-  /** It is added to the seed of the search. */
+  /** It is added to `--seed`. If a drain has missed the Pods that a fix is about, the trial is repeated with 1, 2 and so on to place them elsewhere. */
   readonly seedOffset: number
 }
 
@@ -37,7 +37,10 @@ export interface TrialRunTask {
 /** Gives undefined if there is no time left. */
 export type PerformTrialRun = (task: TrialRunTask) => Measured | undefined
 
-/** The runs with the same changes follow each other, and share their deployments. Only those of the latest changes stay in memory. */
+/**
+ * Before a run, the changed manifests must be installed in a simulated cluster, which is slow. Callers send the runs with the same changes
+ * one after another, so these clusters are kept until a task with other changes arrives.
+ */
 export function trialRunPerformer(
   options: TrialRunOptions,
   experiments: readonly PlannedExperiment[],
@@ -62,7 +65,10 @@ export function trialRunPerformer(
 /** Returns a result for each request. It is undefined if there was no time left for that run. */
 export type RunTrials = (requests: readonly TrialRunRequest[]) => readonly (Measured | undefined)[]
 
-/** No run is made twice. One experiment may show several symptoms, and a later round may try the same changes again. */
+/**
+ * Remembers every result, because the same run is often requested twice. For example, one drain may harm both `web` and `db`, and the
+ * trials of their two fixes then need the same drain with the same changes.
+ */
 export function trialRunner(
   options: TrialRunOptions,
   experiments: readonly PlannedExperiment[],
