@@ -9,7 +9,7 @@ export const TRIVIAL_COMMANDS: readonly string[] = ['echo', 'printf', 'sleep', '
 
 export const EXIT_ON_ERROR = /^(?:-[a-zA-Z]*e[a-zA-Z]*|errexit)$/
 
-/** The text of a word, such as `ok` for `"ok"`. It is '' if the shell would have to expand the word, as it does `$HOME`. */
+/** The text of a word, such as `ok` for `"ok"`. It is '' if the word contains a variable or a substitution, such as `$HOME`. */
 export const literalText = (word: Word): string =>
   word.every((part) => part.kind === 'text') ? word.map(({ text }) => text).join('') : ''
 

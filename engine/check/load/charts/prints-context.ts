@@ -1,7 +1,7 @@
 /**
  * Tells whether a Helm template may print its whole context, as `{{ toJson . | sha256sum }}` does. Its output then depends on all files of
  * the chart and on the cluster's APIs, although it names neither `.Files` nor `.Capabilities`.
- * `--base` must then take a change of any of those for a change of the release (`release-inputs.ts`).
+ * `--base` must then treat the release as changed if any of those files or APIs changes (`release-inputs.ts`).
  *
  * At the top of a template, both `.` and `$` are the context. From there it is followed through variables, as in `$root := .`, and through
  * functions such as `dict` and `omit`. Inside `with .Values.labels`, the dot is those labels, so the very common `toYaml .` there does not
