@@ -8,9 +8,17 @@ import { V8_FLAGS } from './tests/helpers/v8-flags.ts'
 
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-/** These files take the longest. A fresh clone has no record of that, and one that started last would leave the other cores idle. */
-const LONGEST_FILES =
-  /(transcripts|cache-operator|seeded-bugs|outlines|pages|soundness|replay|recordings|run-check)\.long|course\/(1[0-5]-|drill-|figures|grading-cases|project)/
+/**
+ * These files take the longest. A fresh clone has no recorded durations, and a slow file that started last would leave the other cores idle.
+ *
+ * Running early also helps a file that spawns many child processes, such as git commands. On Linux, Node forks the worker for each one. A
+ * fork takes longer when the worker uses more memory, and the worker's memory grows as it runs more files.
+ */
+const LONGEST_FILES = [
+  /(transcripts|cache-operator|seeded-bugs|outlines|pages|soundness|replay|recordings|run-check)\.long/,
+  /(base\/base|failures\/subcommands|shortcuts\/index|search\/remedies|exhaustive\/reductions)\.long/,
+  /course\/(0[259]-|1[0-5]-|drill-|figures|grading-cases|project)/,
+]
 
 /**
  * A worker ends when the next file belongs to another project, and its successor loads and compiles the engine again. So the files of a
@@ -19,7 +27,8 @@ const LONGEST_FILES =
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sharesWorker = ({ project }: TestSpecification): number => (project.config.isolate ? 0 : 1)
-    const isShort = ({ moduleId }: TestSpecification): number => (LONGEST_FILES.test(moduleId) ? 0 : 1)
+    const isShort = ({ moduleId }: TestSpecification): number =>
+      LONGEST_FILES.some((one) => one.test(moduleId)) ? 0 : 1
     return (await super.sort(files)).sort(
       (one, other) =>
         sharesWorker(one) - sharesWorker(other) ||
