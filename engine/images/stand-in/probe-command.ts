@@ -5,7 +5,8 @@
  * The programs of the image cannot run, so each of them may succeed or fail. A script is therefore followed along all its paths at once.
  * A loop, a `case` or a command such as `eval` is not followed, and counts as a way to fail.
  *
- * Left out: rare ways in which the shell or a filter can fail, such as `echo ${UNSET:?}` or `sort -c`. These count as successes.
+ * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}`, `date -d nonsense` or `… | sort -c`. These
+ * count as successes.
  */
 import { sleepsIn } from '../../kinds/core/pod/lifecycle.ts'
 import { parseScript } from '../../shell/parse.ts'
@@ -87,7 +88,10 @@ const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.re
 /** A number or a list of fields such as `+2` or `1,3`, or a delimiter such as `:`. */
 const OPTION_VALUE = /^(?:\+?\d[\d,-]*|\W)$/
 
-/** Any argument that is not an option or its value may be a file. An option may name one too, as `--output=/tmp/sorted` does. */
+/**
+ * An argument may name a file unless it looks like an option or an option's value, or is a device such as `/dev/null`. An option counts too
+ * if it contains a path, as `--output=/tmp/sorted` does.
+ */
 const mayNameFile = (arg: string): boolean =>
   arg.startsWith('-') ? /\/\w/.test(arg) : !OPTION_VALUE.test(arg) && !ALWAYS_OPEN_FILE.test(arg)
 
