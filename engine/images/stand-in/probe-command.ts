@@ -58,6 +58,15 @@ const HARMLESS_COMMANDS: readonly string[] = ['ls', 'pwd', 'id', 'whoami', 'host
 /** At the end of a pipeline, these succeed whatever they read, unless they also open a file. */
 const FILTERS: readonly string[] = ['cat', 'head', 'tail', 'tee', 'wc', 'sort', 'uniq', 'cut', 'tr']
 
+/** By filter, the words after which comes a value that is not a file. In a group such as `-rk`, the last option takes the value. */
+const OPTIONS_WITH_VALUE: ReadonlyMap<string, RegExp> = new Map([
+  ['head', /^(?:-[qvz]*[nc]|--lines|--bytes)$/],
+  ['tail', /^(?:-[qvz]*[nc]|--lines|--bytes)$/],
+  ['sort', /^(?:-[bdfghinrsuzMV]*[kt]|--key|--field-separator)$/],
+  ['uniq', /^(?:-[cdiuz]*[fsw]|--skip-fields|--skip-chars|--check-chars)$/],
+  ['cut', /^(?:-[sz]*[bcdf]|--bytes|--characters|--delimiter|--fields)$/],
+])
+
 const ALWAYS_OPEN_FILE = /^\/dev\/(?:null|stdout|stderr)$/
 
 /** These may end the shell, or change how it ends. */
@@ -85,21 +94,25 @@ const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
 
 const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.redirects.some(mayFailToRedirect)
 
-/** A number or a list of fields such as `+2` or `1,3`, or a delimiter such as `:`. */
-const OPTION_VALUE = /^(?:\+?\d[\d,-]*|\W)$/
+/** Options whose own word names a file, such as `sort -osorted` and `sort --output=sorted`. */
+const FILE_OPTION = /^(?:-[a-z]*o|--(?:output|files0-from)=)/
 
-/**
- * An argument may name a file unless it looks like an option or an option's value, or is a device such as `/dev/null`. An option counts too
- * if it contains a path, as `--output=/tmp/sorted` does.
- */
+/** An argument that needs expansion is '', and so may name a file. */
 const mayNameFile = (arg: string): boolean =>
-  arg.startsWith('-') ? /\/\w/.test(arg) : !OPTION_VALUE.test(arg) && !ALWAYS_OPEN_FILE.test(arg)
+  arg.startsWith('-') ? FILE_OPTION.test(arg) : !ALWAYS_OPEN_FILE.test(arg)
+
+/** The arguments other than the values of options. For `head`, it turns `-n 1 app.log` into `-n app.log`. */
+function withoutOptionValues(name: string, args: readonly string[]): readonly string[] {
+  const takesValue = OPTIONS_WITH_VALUE.get(name)
+  return args.filter((_arg, index) => !takesValue?.test(args[index - 1] ?? ''))
+}
 
 /** True of `head -n 1`, but not of `head app.log`, which fails if that file is missing. `tr` never takes a file. */
 function isHarmlessFilter(node: Node): boolean {
   const [program = '', ...args] = node.kind === 'simple' ? node.words.map(literalText) : []
   const name = baseName(program)
-  return FILTERS.includes(name) && (name === 'tr' || !args.some(mayNameFile)) && !hasRiskyRedirect(node)
+  const mayOpenFile = name !== 'tr' && withoutOptionValues(name, args).some(mayNameFile)
+  return FILTERS.includes(name) && !mayOpenFile && !hasRiskyRedirect(node)
 }
 
 function exit(shell: Shell, paths: Paths): Paths {
