@@ -297,8 +297,8 @@ function writeGuideExamples(): number {
   return steps.filter(({ kind, file }) => kind === 'save' && file.endsWith('.test.ts')).length
 }
 
-function runTests(folder: string): { readonly numPassedTests: number } {
-  tool('vitest', ['run', '--dir', folder, '--testTimeout=120000', '--maxWorkers=2', ...REPORT])
+function runTests(folder: string, ...flags: readonly string[]): { readonly numPassedTests: number } {
+  tool('vitest', ['run', '--dir', folder, '--testTimeout=120000', '--maxWorkers=2', ...flags, ...REPORT])
   return JSON.parse(readFileSync(join(PROJECT, 'report.json'), 'utf8'))
 }
 
@@ -393,7 +393,8 @@ describe('the library', () => {
     test('compiles and runs the examples of the reference', () => {
       writeReferenceExamples()
       typeCheck(['examples'], { skipLibCheck: true, types: ['node'] })
-      expect(runTests('examples').numPassedTests).toBeGreaterThanOrEqual(PROGRAMS.length)
+      // Otherwise each of the many small examples would load and compile the library again.
+      expect(runTests('examples', '--no-isolate').numPassedTests).toBeGreaterThanOrEqual(PROGRAMS.length)
     })
 
     test('compiles and runs the examples of the guide', () => {
