@@ -14,6 +14,7 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { HUGE_PAGE_VARIABLES } from '../helpers/huge-pages.ts'
 import { edited, missingPassage, type Step } from './steps.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -57,7 +58,7 @@ function startShell(folder: string, home: string): Shell {
   const env = { ...Object.fromEntries(identity), PATH, HOME: home, NO_COLOR: '1', npm_config_offline: 'true' }
   const bash = spawn('bash', ['-o', 'pipefail'], {
     cwd: folder,
-    env,
+    env: { ...HUGE_PAGE_VARIABLES, ...env },
     detached: true,
     stdio: ['pipe', 'pipe', 'inherit'],
   })
