@@ -5,7 +5,7 @@
  * The programs of the image cannot run, so each of them may succeed or fail. A script is therefore followed along all its paths at once.
  * A loop, a `case` or a command such as `eval` is not followed, and counts as a way to fail.
  *
- * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}`, `date -d nonsense` or `… | sort -c`. These
+ * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}`, `date -d nonsense` or `… | head -n nonsense`. These
  * count as successes.
  */
 import { sleepsIn } from '../../kinds/core/pod/lifecycle.ts'
@@ -14,6 +14,7 @@ import type { Item, Node, Pipeline, Redirect, Script } from '../../shell/syntax.
 import { memoizeByString } from '../../std/cache.ts'
 import type { Millis } from '../../std/time.ts'
 import { baseName } from '../file-tree.ts'
+import { ALWAYS_OPEN_FILE, isHarmlessFilter } from './harmless-filter.ts'
 import { EXIT_ON_ERROR, literalText, scriptCallOf, TRIVIAL_COMMANDS } from './script-call.ts'
 
 /**
@@ -55,20 +56,6 @@ interface Shell {
 /** Besides the trivial commands, these succeed in any image if they get no arguments. */
 const HARMLESS_COMMANDS: readonly string[] = ['ls', 'pwd', 'id', 'whoami', 'hostname', 'uname', 'env', 'ps']
 
-/** At the end of a pipeline, these succeed whatever they read, unless they also open a file. */
-const FILTERS: readonly string[] = ['cat', 'head', 'tail', 'tee', 'wc', 'sort', 'uniq', 'cut', 'tr']
-
-/** By filter, the words after which comes a value that is not a file. In a group such as `-rk`, the last option takes the value. */
-const OPTIONS_WITH_VALUE: ReadonlyMap<string, RegExp> = new Map([
-  ['head', /^(?:-[qvz]*[nc]|--lines|--bytes)$/],
-  ['tail', /^(?:-[qvz]*[nc]|--lines|--bytes)$/],
-  ['sort', /^(?:-[bdfghinrsuzMV]*[kt]|--key|--field-separator)$/],
-  ['uniq', /^(?:-[cdiuz]*[fsw]|--skip-fields|--skip-chars|--check-chars)$/],
-  ['cut', /^(?:-[sz]*[bcdf]|--bytes|--characters|--delimiter|--fields)$/],
-])
-
-const ALWAYS_OPEN_FILE = /^\/dev\/(?:null|stdout|stderr)$/
-
 /** These may end the shell, or change how it ends. */
 const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', 'kill', 'return']
 
@@ -94,26 +81,8 @@ const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
 
 const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.redirects.some(mayFailToRedirect)
 
-/** Options whose own word names a file, such as `sort -osorted` and `sort --output=sorted`. */
-const FILE_OPTION = /^(?:-[a-z]*o|--(?:output|files0-from)=)/
-
-/** An argument that needs expansion is '', and so may name a file. */
-const mayNameFile = (arg: string): boolean =>
-  arg.startsWith('-') ? FILE_OPTION.test(arg) : !ALWAYS_OPEN_FILE.test(arg)
-
-/** The arguments other than the values of options. For `head`, it turns `-n 1 app.log` into `-n app.log`. */
-function withoutOptionValues(name: string, args: readonly string[]): readonly string[] {
-  const takesValue = OPTIONS_WITH_VALUE.get(name)
-  return args.filter((_arg, index) => !takesValue?.test(args[index - 1] ?? ''))
-}
-
-/** True of `head -n 1`, but not of `head app.log`, which fails if that file is missing. `tr` never takes a file. */
-function isHarmlessFilter(node: Node): boolean {
-  const [program = '', ...args] = node.kind === 'simple' ? node.words.map(literalText) : []
-  const name = baseName(program)
-  const mayOpenFile = name !== 'tr' && withoutOptionValues(name, args).some(mayNameFile)
-  return FILTERS.includes(name) && !mayOpenFile && !hasRiskyRedirect(node)
-}
+const succeedsAsFilter = (node: Node): boolean =>
+  node.kind === 'simple' && isHarmlessFilter(node.words.map(literalText)) && !hasRiskyRedirect(node)
 
 function exit(shell: Shell, paths: Paths): Paths {
   shell.exits = union(shell.exits, paths)
@@ -193,7 +162,7 @@ function followPipeline({ negated, commands }: Pipeline, shell: Shell, before: P
   const followLast = (within: Shell): Paths => followCommand(last, within, before, isTested || negated)
   const followPiped = (): Paths => {
     if (shell.hasPipefail) return undecided(before)
-    return isHarmlessFilter(last) ? succeeding(before) : inSubshell(shell, followLast)
+    return succeedsAsFilter(last) ? succeeding(before) : inSubshell(shell, followLast)
   }
   const after = commands.length > 1 ? followPiped() : followLast(shell)
   if (negated) return { success: after.failure, failure: after.success }

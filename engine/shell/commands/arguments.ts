@@ -36,10 +36,10 @@ export interface OptionSpec {
 }
 
 /**
- * Parses the arguments after the command name, or returns an error message. After `maxOperands` operands, option
+ * Parses the arguments after the command name, or returns getopt's message. After `maxOperands` operands, option
  * parsing stops, because the rest belongs to another command.
  */
-export function parseArguments(
+export function readArguments(
   argv: readonly string[],
   spec: OptionSpec,
   maxOperands = spec.stopsAtOperand ? 1 : Number.POSITIVE_INFINITY,
@@ -58,14 +58,20 @@ export function parseArguments(
       const error = arg.startsWith('--')
         ? parseLongOption(arg, rest, spec, flags, values)
         : parseShortOptions(arg, rest, spec, flags, values)
-      if (error === undefined) continue
-      const [, letter, name] = /^(?:invalid option -- '(.)|unrecognized option '(--[^=']*))/s.exec(error) ?? []
-      const unknown = name ?? (letter && `-${letter}`)
-      const message = `${argv[0]}: ${error}\nTry '${argv[0]} --help' for more information.`
-      return unknown ? optionError(argv[0]!.replace(/^.*\//, ''), unknown, message) : message
+      if (error !== undefined) return error
     }
   }
   return { flags, ...values, operands }
+}
+
+/** Like `readArguments`, for a command that runs. The error is what it prints, or says that kubefold does not model the option. */
+export function parseArguments(argv: readonly string[], spec: OptionSpec, maxOperands?: number): Arguments | string {
+  const parsed = readArguments(argv, spec, maxOperands)
+  if (typeof parsed !== 'string') return parsed
+  const [, letter, name] = /^(?:invalid option -- '(.)|unrecognized option '(--[^=']*))/s.exec(parsed) ?? []
+  const unknown = name ?? (letter && `-${letter}`)
+  const message = `${argv[0]}: ${parsed}\nTry '${argv[0]} --help' for more information.`
+  return unknown ? optionError(argv[0]!.replace(/^.*\//, ''), unknown, message) : message
 }
 
 function storeValue({ lines }: OptionSpec, { values, lists }: ParsedValues, option: string, value: string): void {
