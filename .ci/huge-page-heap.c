@@ -4,8 +4,11 @@
 // pages into huge ones. The process then loses time on page faults and on translating addresses, which are slow in a virtual machine.
 // Node has no flag for this, so this library replaces `mmap` and `munmap`, and hands V8 its pages from one region.
 //
-// Every other call, and every call of another program, goes to the kernel unchanged. If a later V8 asks for its pages in another way,
-// the library does nothing. A process keeps the pages that V8 has freed, so it never gives that memory back before it ends.
+// Every other call, and every call of another program, goes to the kernel unchanged. A process keeps the pages that V8 has freed, so
+// it never gives that memory back before it ends.
+//
+// The library assumes that only V8 makes the request of `asks_for_heap_page`, and that V8 uses only the first 256 KiB of the result.
+// After an upgrade of Node, check with strace that each such mapping is followed by a `munmap` of the rest.
 #define _GNU_SOURCE
 #include <errno.h>
 #include <pthread.h>
@@ -50,7 +53,7 @@ static char *reserve_region(void) {
   if (mapped == MAP_FAILED) return NULL;
   char *aligned = (char *)mapped + HUGE_PAGE_BYTES - (uintptr_t)mapped % HUGE_PAGE_BYTES;
   madvise(aligned, REGION_BYTES, MADV_HUGEPAGE);
-  // V8 sets this for each page. If the region lacked it, that would divide the region into parts that are too small for huge pages.
+  // V8 sets MADV_DONTFORK on each page. Linux splits a mapping where its flags differ, and the parts would be too small for huge pages.
   madvise(aligned, REGION_BYTES, MADV_DONTFORK);
   return aligned;
 }
@@ -65,6 +68,7 @@ static void *take_page(void) {
     free_pages = free_pages->next;
     memset(page, 0, HEAP_PAGE_BYTES);
   } else if (region && used_bytes + HEAP_PAGE_BYTES < REGION_BYTES) {
+    // The last page stays unused, so that the padding after every page lies inside the region.
     page = region + used_bytes;
     used_bytes += HEAP_PAGE_BYTES;
   }
@@ -73,7 +77,7 @@ static void *take_page(void) {
 }
 
 static void keep_for_reuse(struct free_page *page) {
-  // V8 may have protected the page.
+  // V8 makes some pages read-only, such as those of its built-in constants.
   if (mprotect(page, HEAP_PAGE_BYTES, PROT_READ | PROT_WRITE) != 0) return;
   pthread_mutex_lock(&lock);
   page->next = free_pages;
@@ -94,7 +98,8 @@ void *mmap64(void *hint, size_t length, int protection, int flags, int file, off
 int munmap(void *start, size_t length) {
   bool is_in_region = region && (uintptr_t)start - (uintptr_t)region < REGION_BYTES;
   if (!is_in_region) return (int)syscall(SYS_munmap, start, length);
-  // A shorter range is the padding, which is really the next page, or the unused end of a page. Both must stay mapped.
+  // V8 also unmaps the padding after a page, which here is the next page, and the unused end of a page. Both must stay mapped.
+  // A page that V8 has shortened in that way is never reused.
   if (length == HEAP_PAGE_BYTES) keep_for_reuse(start);
   return 0;
 }

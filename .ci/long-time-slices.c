@@ -2,7 +2,8 @@
 // Lets a process, and all that it starts from now on, keep a core for longer before another process gets its turn. It affects only the speed.
 //
 // .ci/run has more busy processes than cores. Linux switches between them hundreds of times a second, and after each switch a process has to
-// fill the caches of the core again. Linux ignores this setting before version 6.12. Debian 12's `chrt` cannot make it.
+// fill the caches of the core again. Linux ignores this setting before version 6.12. Debian 12's `chrt` cannot set it, which is why this
+// program exists.
 #define _GNU_SOURCE
 #include <linux/sched/types.h>
 #include <stdio.h>
@@ -22,6 +23,7 @@ int main(int count, char **arguments) {
   // The other settings, such as the priority, are written back as they are.
   struct sched_attr settings = {0};
   if (syscall(SYS_sched_getattr, process, &settings, sizeof settings, 0) == 0) {
+    // For an ordinary process, this field is the length of its time slice.
     settings.sched_runtime = SLICE_NANOSECONDS;
     if (syscall(SYS_sched_setattr, process, &settings, 0) == 0) return 0;
   }
