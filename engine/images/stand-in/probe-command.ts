@@ -5,8 +5,7 @@
  * The programs of the image cannot run, so each of them may succeed or fail. A script is therefore followed along all its paths at once.
  * A loop, a `case` or a command such as `eval` is not followed, and counts as a way to fail.
  *
- * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}`, `date -d nonsense` or `… | head -n nonsense`. These
- * count as successes.
+ * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}` or `date -d nonsense`. These count as successes.
  */
 import { sleepsIn } from '../../kinds/core/pod/lifecycle.ts'
 import { parseScript } from '../../shell/parse.ts'
@@ -14,7 +13,7 @@ import type { Item, Node, Pipeline, Redirect, Script } from '../../shell/syntax.
 import { memoizeByString } from '../../std/cache.ts'
 import type { Millis } from '../../std/time.ts'
 import { baseName } from '../file-tree.ts'
-import { ALWAYS_OPEN_FILE, isHarmlessFilter } from './harmless-filter.ts'
+import { ALWAYS_WRITABLE_FILE, isHarmlessFilter } from './harmless-filter.ts'
 import { EXIT_ON_ERROR, literalText, scriptCallOf, TRIVIAL_COMMANDS } from './script-call.ts'
 
 /**
@@ -77,12 +76,18 @@ function afterProgram([program = '', ...args]: readonly string[], before: Paths)
 
 /** `> /dev/tcp/localhost/80` may fail. So may `>&3`, if an earlier command could not open descriptor 3. `2>&1` cannot fail. */
 const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
-  !ALWAYS_OPEN_FILE.test(literalText(target)) && !(kind === '>&' && /^[12-]$/.test(literalText(target)))
+  !ALWAYS_WRITABLE_FILE.test(literalText(target)) && !(kind === '>&' && /^[12-]$/.test(literalText(target)))
 
 const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.redirects.some(mayFailToRedirect)
 
+/** A filter fails after `>&-`, because it cannot write. `2>&-` does no harm. */
+const closesOutput = ({ descriptor, target }: Redirect): boolean => descriptor === 1 && literalText(target) === '-'
+
 const succeedsAsFilter = (node: Node): boolean =>
-  node.kind === 'simple' && isHarmlessFilter(node.words.map(literalText)) && !hasRiskyRedirect(node)
+  node.kind === 'simple' &&
+  isHarmlessFilter(node.words.map(literalText)) &&
+  !hasRiskyRedirect(node) &&
+  !node.redirects.some(closesOutput)
 
 function exit(shell: Shell, paths: Paths): Paths {
   shell.exits = union(shell.exits, paths)

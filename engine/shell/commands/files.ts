@@ -22,6 +22,7 @@ import {
 } from '../command.ts'
 import { applyMode, DEFAULT_UMASK, formatPermissions } from '../modes.ts'
 import { type Arguments, joinLines, type OptionSpec, parseArguments, usageError } from './arguments.ts'
+import { TEE } from './filter-options.ts'
 import { strftime } from './strftime.ts'
 
 export const commandWithOptions = (
@@ -359,7 +360,7 @@ export const tee: Command<true | string> = {
   description: 'Copy standard input to files and to standard output.',
   run: (state, input, host) => {
     if (input.type === 'signal') return ['', { exit: 130 }]
-    const args = parseArguments(host.argv, { flags: 'a', long: { append: 'a' } })
+    const args = parseArguments(host.argv, TEE)
     if (typeof args === 'string') return ['', { stderr: `${args}\n`, exit: 2 }]
     if (input.type !== 'input') return ['', { reads: true }]
     const text = (state === true ? '' : (state ?? '')) + input.text

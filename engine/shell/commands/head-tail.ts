@@ -7,9 +7,10 @@
 import { copySuffix } from '../../std/copy-suffix.ts'
 import { withoutNotices } from '../../std/notice.ts'
 import { absolutePath, type Command, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
-import { type Arguments, type NamedText, type OptionSpec, parseArguments, readFiles, usageError } from './arguments.ts'
+import { type Arguments, type NamedText, parseArguments, readFiles, usageError } from './arguments.ts'
 import { sliceBytes } from './bytes.ts'
 import { type Filter, filter } from './filter.ts'
+import { HEAD, TAIL } from './filter-options.ts'
 import { streaming } from './streaming.ts'
 
 interface Count {
@@ -83,10 +84,6 @@ const withCountShorthand = (command: Command): Command => ({
   run: (state, input, host) => command.run(state, input, { ...host, argv: normalizeCount(host.argv) }),
 })
 
-const LONG_OPTIONS = { lines: 'n', bytes: 'c', quiet: 'q', silent: 'q', verbose: 'v' }
-
-const HEAD: OptionSpec = { flags: 'qv', values: 'nc', long: LONG_OPTIONS }
-
 /** Whether `head` has enough input. A negative count needs all of it. */
 function headHasEnough({ argv }: CommandHost, text: string): boolean {
   const args = parseArguments(argv, HEAD)
@@ -106,13 +103,13 @@ export const head = withCountShorthand(
   ),
 )
 
-const TAIL: Filter = {
+const tailFilter: Filter = {
   description: 'Print the last 10 lines of each FILE; -n sets the count, -n +N starts at line N, -f follows.',
-  grammar: { flags: 'qvfF', values: 'nc', long: { ...LONG_OPTIONS, follow: 'f' } },
+  grammar: TAIL,
   run: printing(lastPart),
 }
 
-const tailOnce = filter(TAIL)
+const tailOnce = filter(tailFilter)
 
 const POLL_INTERVAL = 1000
 const NEVER = 1e12
@@ -142,7 +139,7 @@ function readAppended(
 const tailFollow: Command = {
   ...tailOnce,
   run: (state, input, host) => {
-    const args = withoutNotices(() => parseArguments(host.argv, TAIL.grammar))
+    const args = withoutNotices(() => parseArguments(host.argv, TAIL))
     const follows = typeof args !== 'string' && (args.flags.has('f') || args.flags.has('F')) && args.operands.length > 0
     if (!follows || input.type === 'signal') return tailOnce.run(state, input, host)
     const wakeAt = host.now() + (args.operands.every((name) => name === DEV_NULL) ? NEVER : POLL_INTERVAL)

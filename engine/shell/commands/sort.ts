@@ -9,6 +9,7 @@ import { MONTHS } from '../../std/months.ts'
 import type { CommandHost, CommandResult } from '../command.ts'
 import { type Arguments, type NamedText, recordsOf, usageError, writeOutput } from './arguments.ts'
 import { filter } from './filter.ts'
+import { SORT } from './filter-options.ts'
 
 const SORTED_KEYS: Limit = { what: 'lines times keys in sort', max: 1_000_000 }
 
@@ -137,26 +138,6 @@ function runSort(texts: readonly NamedText[], args: Arguments, host: CommandHost
 export const sort = filter({
   description: 'Sort lines.',
   unreadable: 2,
-  grammar: {
-    flags: 'rnufhVsbcCdgMz',
-    values: 'kto',
-    long: {
-      reverse: 'r',
-      'numeric-sort': 'n',
-      unique: 'u',
-      check: 'c',
-      key: 'k',
-      'field-separator': 't',
-      'version-sort': 'V',
-      'human-numeric-sort': 'h',
-      'general-numeric-sort': 'g',
-      'month-sort': 'M',
-      'ignore-case': 'f',
-      'ignore-leading-blanks': 'b',
-      stable: 's',
-      output: 'o',
-      'zero-terminated': 'z',
-    },
-  },
+  grammar: SORT,
   run: runSort,
 })

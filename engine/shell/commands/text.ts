@@ -21,6 +21,7 @@ import {
 } from './arguments.ts'
 import { bytesOf, sizeInBytes } from './bytes.ts'
 import { filter } from './filter.ts'
+import { CAT, CUT, UNIQ, WC } from './filter-options.ts'
 import { streaming } from './streaming.ts'
 
 const EACH_LINE = { isLineByLine: () => true }
@@ -85,7 +86,7 @@ const COUNTS = {
 
 export const wc = filter({
   description: 'Count lines, words and bytes.',
-  grammar: { flags: 'lwcmL', long: { lines: 'l', words: 'w', bytes: 'c', chars: 'm', 'max-line-length': 'L' } },
+  grammar: WC,
   run: (texts, { flags, operands }) => {
     const selected = flags.size === 0 ? new Set(['l', 'w', 'c']) : flags
     const kinds = (['l', 'w', 'm', 'c', 'L'] as const).filter((kind) => selected.has(kind))
@@ -127,19 +128,7 @@ function uniqueLines(lines: readonly string[], args: Arguments): string[] {
 /** The second operand of `uniq` is its output file. */
 export const uniq = filter({
   description: 'Print each run of equal lines once.',
-  grammar: {
-    flags: 'cdDui',
-    values: 'fsw',
-    long: {
-      count: 'c',
-      repeated: 'd',
-      unique: 'u',
-      'ignore-case': 'i',
-      'skip-fields': 'f',
-      'skip-chars': 's',
-      'check-chars': 'w',
-    },
-  },
+  grammar: UNIQ,
   maxFiles: 1,
   run: (texts, args, host) => {
     const [, output, extra] = args.operands
@@ -206,21 +195,6 @@ function runCut(texts: readonly NamedText[], args: Arguments): CommandResult {
   return { out: lines.map((line) => pick(line) + end).join('') }
 }
 
-const CUT = {
-  flags: 'sCz',
-  values: 'dfcbo',
-  long: {
-    delimiter: 'd',
-    fields: 'f',
-    characters: 'c',
-    bytes: 'b',
-    'output-delimiter': 'o',
-    complement: 'C',
-    'only-delimited': 's',
-    'zero-terminated': 'z',
-  },
-}
-
 export const cut = streaming(
   filter({
     description: 'Print parts of lines: fields (-f, with -d DELIMITER) or characters (-c).',
@@ -254,18 +228,7 @@ function decorate(text: string, flags: ReadonlySet<string>): string {
 
 const bufferedCat = filter({
   description: 'Print files, or standard input.',
-  grammar: {
-    flags: 'nAbeEstTuv',
-    long: {
-      number: 'n',
-      'number-nonblank': 'b',
-      'show-all': 'A',
-      'show-ends': 'E',
-      'show-tabs': 'T',
-      'show-nonprinting': 'v',
-      'squeeze-blank': 's',
-    },
-  },
+  grammar: CAT,
   run: (texts, { flags }) => ({ out: flags.size === 0 ? allText(texts) : decorate(allText(texts), flags) }),
 })
 
