@@ -4,11 +4,11 @@
 // pages into huge ones. The process then loses time on page faults and on translating addresses, which are slow in a virtual machine.
 // Node has no flag for this, so this library replaces `mmap` and `munmap`, and hands V8 its pages from one region.
 //
-// Every other call, and every call of another program, goes to the kernel unchanged. A process keeps the pages that V8 has freed, so
-// it never gives that memory back before it ends.
+// Requests for other memory, and all requests of other programs, go to the kernel unchanged. A process keeps the pages that V8 has
+// freed, so it never gives that memory back before it ends.
 //
 // The library assumes that only V8 makes the request of `asks_for_heap_page`, and that V8 uses only the first 256 KiB of the result.
-// After an upgrade of Node, check with strace that each such mapping is followed by a `munmap` of the rest.
+// After an upgrade of Node, run it in strace without this library, and check that each such mapping is followed by a `munmap` of the rest.
 #define _GNU_SOURCE
 #include <errno.h>
 #include <pthread.h>
@@ -40,7 +40,7 @@ static void *kernel_mmap(void *hint, size_t length, int protection, int flags, i
 }
 
 // V8 wants a page that is aligned to its size. It asks for enough to contain one wherever the mapping starts, and unmaps the rest.
-// Other parts of Node do not suggest an address.
+// Only V8 suggests an address in `hint`. Other parts of Node pass NULL.
 static bool asks_for_heap_page(const void *hint, size_t length, int protection, int flags) {
   size_t padded_bytes = 2 * HEAP_PAGE_BYTES - (size_t)getpagesize();
   bool is_plain_memory = protection == (PROT_READ | PROT_WRITE) && flags == (MAP_PRIVATE | MAP_ANONYMOUS);
@@ -99,7 +99,7 @@ int munmap(void *start, size_t length) {
   bool is_in_region = region && (uintptr_t)start - (uintptr_t)region < REGION_BYTES;
   if (!is_in_region) return (int)syscall(SYS_munmap, start, length);
   // V8 also unmaps the padding after a page, which here is the next page, and the unused end of a page. Both must stay mapped.
-  // A page that V8 has shortened in that way is never reused.
+  // A page whose end was unmapped is freed with a smaller length, and is never reused.
   if (length == HEAP_PAGE_BYTES) keep_for_reuse(start);
   return 0;
 }

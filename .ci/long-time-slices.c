@@ -11,8 +11,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-// A process that wakes up may wait this long for a core, so it must stay far below the timeouts of the tests.
-static const unsigned SLICE_NANOSECONDS = 20 * 1000 * 1000;
+// Linux's default is at most 3 ms. A process that wakes up may wait this long for a core, so it must stay far below the timeouts of the tests.
+static const unsigned SLICE_NANOSECONDS = 50 * 1000 * 1000;
 
 int main(int count, char **arguments) {
   pid_t process = count == 2 ? atoi(arguments[1]) : 0;
