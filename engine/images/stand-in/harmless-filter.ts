@@ -32,14 +32,14 @@ const FILTERS: ReadonlyMap<string, Filter> = new Map([
   ['head', { options: HEAD }],
   // `-c` and `-C` fail on unsorted input, and `-o` opens a file.
   ['sort', { options: SORT, riskyOptions: 'cCo' }],
-  // These may wait for more input.
+  // `-f` and `-F` may wait for more input.
   ['tail', { options: TAIL, riskyOptions: 'fF' }],
   ['tee', { options: TEE, writesOperands: true }],
   ['uniq', { options: UNIQ }],
   ['wc', { options: WC }],
 ])
 
-/** `head -20`, `tail -20` and `tail +2` are short forms of `-n`. Beside other arguments, they can be errors or the names of files. */
+/** `head -20`, `tail -20` and `tail +2` are short forms of `-n`. They count only by themselves: in `tail -n 1 +2`, `+2` is a file. */
 const SHORT_COUNT_COMMAND = /^(?:head -|tail [-+])\d+$/
 
 /**

@@ -33,6 +33,7 @@ test.each([
   'check | tail +2',
   'check | wc -l',
   'check | wc -L',
+  'check | cat </dev/null',
   'check | cat -vet',
   'check | cat /dev/null',
   'check | sort -M --stable',
@@ -117,6 +118,8 @@ test.each([
   'check | head -1x',
   'check | tail -F',
   'echo ok | head -1 >&-',
+  '{ echo ok | head -1; } >&-',
+  'echo ok >&-',
   'check | tr -d $UNSET',
   '{ echo b; echo a; } | sort -C',
   'check | head -n "$UNSET_COUNT"',
@@ -148,9 +151,10 @@ test.each([
   [['sh', '-c', 'exec 3<>/dev/tcp/localhost/80; echo ok']],
   [['sh', '-ec', 'check; exit 0']],
   [['sh', '-c', 'echo "unclosed']],
-  // The first writes a file named `-`, and the second never ends if its output is a pipe.
+  // The first writes a file named `-`, and the others never end if their output is a pipe.
   [['sh', '-c', 'check | tee -']],
   [['sh', '-c', 'check | cat /dev/stdout']],
+  [['sh', '-c', 'check | cat </dev/stdout']],
 ])('%j may fail', (argv) => expect(certainSuccessOf(argv)).toBeUndefined())
 
 test.each([

@@ -75,19 +75,18 @@ function afterProgram([program = '', ...args]: readonly string[], before: Paths)
 }
 
 /** `> /dev/tcp/localhost/80` may fail. So may `>&3`, if an earlier command could not open descriptor 3. `2>&1` cannot fail. */
-const mayFailToRedirect = ({ kind, target }: Redirect): boolean =>
-  !ALWAYS_WRITABLE_FILE.test(literalText(target)) && !(kind === '>&' && /^[12-]$/.test(literalText(target)))
+function mayFailToRedirect({ descriptor, kind, target }: Redirect): boolean {
+  const name = literalText(target)
+  if (kind === '<') return name !== '/dev/null'
+  // After `>&-`, a command cannot write its output. `2>&-` only discards its error messages.
+  if (kind === '>&' && name === '-') return descriptor !== 2
+  return !ALWAYS_WRITABLE_FILE.test(name) && !(kind === '>&' && /^[12]$/.test(name))
+}
 
 const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.redirects.some(mayFailToRedirect)
 
-/** A filter fails after `>&-`, because it cannot write. `2>&-` does no harm. */
-const closesOutput = ({ descriptor, target }: Redirect): boolean => descriptor === 1 && literalText(target) === '-'
-
 const succeedsAsFilter = (node: Node): boolean =>
-  node.kind === 'simple' &&
-  isHarmlessFilter(node.words.map(literalText)) &&
-  !hasRiskyRedirect(node) &&
-  !node.redirects.some(closesOutput)
+  node.kind === 'simple' && isHarmlessFilter(node.words.map(literalText)) && !hasRiskyRedirect(node)
 
 function exit(shell: Shell, paths: Paths): Paths {
   shell.exits = union(shell.exits, paths)

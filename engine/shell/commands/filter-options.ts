@@ -1,7 +1,8 @@
 /**
- * The options of the commands that often end a pipeline. They are apart from those commands, so that
- * `engine/images/stand-in/harmless-filter.ts` can read a probe's command without loading them. If you add an option that can make its
- * command fail or wait, list it there too.
+ * The options of the commands that often end a pipeline. `engine/images/stand-in/harmless-filter.ts` reads a probe's command with them.
+ * They have a file of their own so that a page which runs probes does not download the commands for that.
+ *
+ * If you add an option that can make its command fail or wait, also add it to `riskyOptions` in that file.
  */
 import type { OptionSpec } from './arguments.ts'
 
@@ -18,6 +19,7 @@ export const CAT: OptionSpec = {
   },
 }
 
+/** The real `cut` has no `-C` or `-o`. Those letters stand for long options that have no short form. */
 export const CUT: OptionSpec = {
   flags: 'sCz',
   values: 'dfcbo',
