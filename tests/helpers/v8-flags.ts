@@ -8,8 +8,8 @@ export const V8_FLAGS = [
   '--max-semi-space-size=128',
   '--initial-old-space-size=1024',
   '--single-threaded-gc',
-  // While a test waits for a child process, V8 would collect the whole heap to give memory back. That also breaks up the huge pages of
-  // .ci/huge-page-heap.c, which the process never regains.
+  // While a test waits for a child process, V8 would collect the whole heap, and then discard the free gaps inside its pages with
+  // `madvise`. That splits the huge pages of .ci/huge-page-heap.c into small ones.
   '--no-memory-reducer',
   // The command uses these too, and cli/process/tune-v8.ts explains them.
   '--no-allocation-site-pretenuring',
