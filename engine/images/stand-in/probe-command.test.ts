@@ -120,6 +120,7 @@ test.each([
   'echo ok | head -1 >&-',
   '{ echo ok | head -1; } >&-',
   'echo ok >&-',
+  'echo ok 2>&9',
   'check | tr -d $UNSET',
   '{ echo b; echo a; } | sort -C',
   'check | head -n "$UNSET_COUNT"',
@@ -151,8 +152,11 @@ test.each([
   [['sh', '-c', 'exec 3<>/dev/tcp/localhost/80; echo ok']],
   [['sh', '-ec', 'check; exit 0']],
   [['sh', '-c', 'echo "unclosed']],
-  // The first writes a file named `-`, and the others never end if their output is a pipe.
+  // These write files named `-` and `1`.
   [['sh', '-c', 'check | tee -']],
+  [['sh', '-c', 'echo ok 2>-']],
+  [['sh', '-c', 'echo ok >1']],
+  // These never end if their output is a pipe.
   [['sh', '-c', 'check | cat /dev/stdout']],
   [['sh', '-c', 'check | cat </dev/stdout']],
 ])('%j may fail', (argv) => expect(certainSuccessOf(argv)).toBeUndefined())
