@@ -6,11 +6,12 @@ import { certainSuccessOf as cachedSuccessOf } from './probe-command.ts'
 /** A cached result would hide the bugs that `npm run mutate` plants. */
 const certainSuccessOf = (argv) => withoutOptimizations(() => cachedSuccessOf(argv))
 
+/** A probe writes to pipes. Node would give bash sockets instead, which it cannot open as `/dev/stderr`. */
+const statusInBash = (script) => spawnSync('bash', ['-o', 'pipefail', '-c', 'bash -c "$0" 2>&1 | cat', script]).status
+
 /** Whether the real bash succeeds, both if `check` succeeds and if it fails. */
 const alwaysSucceedsInBash = (script) =>
-  [0, 1].every(
-    (status) => spawnSync('bash', ['-c', `check() { return ${status}; }; CHECK=check\n${script}`]).status === 0,
-  )
+  [0, 1].every((status) => statusInBash(`check() { return ${status}; }; CHECK=check\n${script}`) === 0)
 
 test.each([
   'date; exit 0',
@@ -43,7 +44,7 @@ test.each([
   'check | head --silent',
   'check | tail -20',
   'check | head -1 2>&-',
-  'check | tee /dev/stderr 2>/dev/null',
+  'check | tee /dev/stderr',
   'check | tail -n +2',
   'check | tee /dev/null',
   'exec >/dev/null 2>&1; check; exit 0',
@@ -152,7 +153,7 @@ test.each([
   [['sh', '-c', 'exec 3<>/dev/tcp/localhost/80; echo ok']],
   [['sh', '-ec', 'check; exit 0']],
   [['sh', '-c', 'echo "unclosed']],
-  // These write files named `-` and `1`.
+  // These write a file named `-` or `1`, and the directory may be read-only.
   [['sh', '-c', 'check | tee -']],
   [['sh', '-c', 'echo ok 2>-']],
   [['sh', '-c', 'echo ok >1']],
