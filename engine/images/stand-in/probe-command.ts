@@ -6,6 +6,8 @@
  * A loop, a `case` or a command such as `eval` is not followed, and counts as a way to fail.
  *
  * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}` or `date -d nonsense`. These count as successes.
+ * So do scripts that write to a descriptor which they have closed, as in `exec 2>&-; echo ok >&2`, and scripts that end dash but not bash:
+ * `: > /read-only/file || true`, `check >&/dev/null || true` and `cat <<<text | cat`.
  */
 import { sleepsIn } from '../../kinds/core/pod/lifecycle.ts'
 import { parseScript } from '../../shell/parse.ts'
@@ -78,7 +80,7 @@ function afterProgram([program = '', ...args]: readonly string[], before: Paths)
 function mayFailToRedirect({ descriptor, kind, target }: Redirect): boolean {
   const name = literalText(target)
   if (kind === '<') return name !== '/dev/null'
-  // After `>&-`, a command cannot write its output. `2>&-` only discards its error messages.
+  // `echo ok >&-` fails, because it cannot write. Only the closing of descriptor 2, as in `head -1 2>&-`, counts as harmless.
   if (kind === '>&' && name === '-') return descriptor !== 2
   return !ALWAYS_WRITABLE_FILE.test(name) && !(kind === '>&' && /^[12]$/.test(name))
 }

@@ -1,8 +1,9 @@
 /**
- * The options of the commands that often end a pipeline. `engine/images/stand-in/harmless-filter.ts` reads a probe's command with them.
- * They have a file of their own so that a page which runs probes does not download the commands for that.
+ * The options of the commands that often end a pipeline. `engine/images/stand-in/harmless-filter.ts` uses them too, for example to read
+ * the `sort -k 2` in the probe `curl localhost | sort -k 2`. They have a file of their own so that a page can do that without downloading
+ * the code of `sort`.
  *
- * If you add an option that can make its command fail or wait, also add it to `riskyOptions` in that file.
+ * If you add an option that can make its command fail or wait, such as `sort -c`, also add it to `riskyOptions` in `harmless-filter.ts`.
  */
 import type { OptionSpec } from './arguments.ts'
 
