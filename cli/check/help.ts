@@ -1,5 +1,6 @@
 /** The help of `kubefold check`. Each flag is described where it is defined. */
-import { describeFault, FAULT_KINDS } from '../../engine/search/faults/catalogue.ts'
+import { describeFault } from '../../engine/search/faults/catalogue.ts'
+import { FAULT_KINDS } from '../../engine/search/faults/kinds.ts'
 import type { CommandHelp } from '../arguments/command.ts'
 import { CONNECTION_FLAG_NAMES } from '../cluster/flags.ts'
 import { BUG, INPUT_TASKS, SCALING_TASK } from '../help/shared.ts'

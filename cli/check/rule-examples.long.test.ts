@@ -12,7 +12,7 @@ import { type Finding, findingText } from '../../engine/check/model/findings/fin
 import { allFindings } from '../../engine/check/report/results/findings.ts'
 import { type ExampleRun, parseExample } from '../../engine/check/rules/examples/parse.ts'
 import { RULE_GROUPS } from '../../engine/check/rules/rule-groups.ts'
-import { FAULT_KINDS } from '../../engine/search/faults/catalogue.ts'
+import { FAULT_KINDS } from '../../engine/search/faults/kinds.ts'
 import { readExample, type StoredExample } from '../../scripts/build/rule-examples.js'
 import { checkFiles } from '../../tests/helpers/check-files.ts'
 import { expectFixesToHelp } from '../../tests/helpers/follow-fixes.ts'

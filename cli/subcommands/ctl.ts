@@ -2,8 +2,9 @@
  * `kubefold ctl` controls the cluster of a running `kubefold serve`: it moves the clock, injects faults, and saves or
  * restores the state.
  */
-import { describeFault, FAULT_KINDS, isFaultKind, targetTypeOf } from '../../engine/search/faults/catalogue.ts'
+import { describeFault, targetTypeOf } from '../../engine/search/faults/catalogue.ts'
 import { CLIENT_FAULT_KINDS, CLIENT_FAULTS } from '../../engine/search/faults/client-faults.ts'
+import { FAULT_KINDS, isFaultKind } from '../../engine/search/faults/kinds.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from '../arguments/command.ts'
 import { unknownName } from '../arguments/suggest.ts'
 import { ControlError, type ControlRequest, callServer } from '../ctl/client.ts'

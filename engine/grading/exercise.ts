@@ -9,7 +9,7 @@
 import type { World } from '../cluster/world.ts'
 import type { Access } from '../conditions/allowed/compare-permissions.ts'
 import type { Connections, PodSet } from '../conditions/allowed/peers.ts'
-import { FAULT_KINDS, type FaultKind, hasDuration, isFaultKind } from '../search/faults/catalogue.ts'
+import { FAULT_KINDS, type FaultKind, hasDuration, isFaultKind } from '../search/faults/kinds.ts'
 import { isRecord } from '../std/json-value.ts'
 import { getOwn, hasOwn } from '../std/own.ts'
 import { yamlErrorText } from '../std/yaml/explain.ts'

@@ -5,7 +5,7 @@
 import type { CheckResult } from '../../engine/check/model/results/check-result.ts'
 import type { Sentence } from '../../engine/check/model/runs/recorded-run.ts'
 import type { CheckSource } from '../../engine/check/model/runs/run-plan.ts'
-import type { FaultKind } from '../../engine/search/faults/definitions.ts'
+import type { FaultKind } from '../../engine/search/faults/kinds.ts'
 import { getOwn } from '../../engine/std/own.ts'
 import type { Millis } from '../../engine/std/time.ts'
 

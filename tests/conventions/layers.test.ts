@@ -138,6 +138,14 @@ test('a lazy part hides no cycle', () => {
   expect(onCycle).toEqual([])
 })
 
+test('the reader of exercises needs no fault, kubelet or API server, because pages download it apart from the engine', () => {
+  const dependencies = [...dependenciesOf('engine/grading/resolve-preset.ts')]
+  expect(dependencies).toContain('engine/grading/exercise.ts')
+  expect(dependencies.filter((path) => !/^engine\/(std|grading)\//.test(path))).toEqual([
+    'engine/search/faults/kinds.ts',
+  ])
+})
+
 test('engine/node has no import cycle, even of types', () => {
   const files = sources.filter((path) => path.startsWith('engine/node/'))
   expect(files.length).toBeGreaterThan(300)

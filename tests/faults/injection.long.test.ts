@@ -8,14 +8,9 @@ import type { World } from '../../engine/cluster/world.ts'
 import { scheduleIncidents } from '../../engine/grading/background-activity.ts'
 import { type Exercise, readExercise } from '../../engine/grading/exercise.ts'
 import { type Cluster, check, cluster, clusterFrom, defineController, explore, faults } from '../../engine/index.ts'
-import {
-  FAULT_KINDS,
-  type FaultKind,
-  hasDuration,
-  targetTypeOf,
-  totalDurationOf,
-} from '../../engine/search/faults/catalogue.ts'
+import { targetTypeOf, totalDurationOf } from '../../engine/search/faults/catalogue.ts'
 import { FAULT_DEFINITIONS } from '../../engine/search/faults/definitions.ts'
+import { FAULT_KINDS, type FaultKind, hasDuration } from '../../engine/search/faults/kinds.ts'
 import { getSorted, hasSorted } from '../../engine/std/sorted.ts'
 
 const WEB = `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {nodeName: node-2, containers: [{name: web, image: "nginx:1.27"}]}}`

@@ -29,7 +29,7 @@ const CONTENTS: Readonly<Record<string, readonly Listing[]>> = {
   'Inject faults': [
     ['library/types.ts', 'Faults:methods DrainOptions'],
     ['library/properties/fault-types.ts', 'Fault'],
-    ['search/faults/definitions.ts', 'FaultKind:opaque'],
+    ['search/faults/kinds.ts', 'FaultKind:opaque'],
   ],
   'Send traffic': [
     ['library/traffic/types.ts', 'Traffic:methods TrafficOptions'],

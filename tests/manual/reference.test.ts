@@ -20,6 +20,7 @@ import { createCelEnvironment } from '../../engine/conditions/functions/library.
 import { CONDITION_TERMS } from '../../engine/conditions/functions/reference.ts'
 import { CLIENT_EXPLORE_POINTS, CLIENT_FAULTS } from '../../engine/search/faults/client-faults.ts'
 import { FAULT_DEFINITIONS, type FaultDefinition } from '../../engine/search/faults/definitions.ts'
+import { FAULT_KINDS, hasDuration } from '../../engine/search/faults/kinds.ts'
 import { SPOT_LABELS } from '../../engine/search/faults/targets.ts'
 import { wrapText } from '../../engine/std/wrap-text.ts'
 import { PICTURE_NAMES } from '../../lessons/site/features/pictures/names.ts'
@@ -133,7 +134,7 @@ describe('conditions', () => {
   })
 })
 
-const FAULTS = Object.entries(FAULT_DEFINITIONS)
+const FAULTS = FAULT_KINDS.map((name) => [name, FAULT_DEFINITIONS[name]] as const)
 
 const stepText = (name: string, { example }: FaultDefinition): string => `{fault: ${name}, ${example}}`
 
@@ -149,10 +150,10 @@ function faultSection([name, definition]: readonly [string, FaultDefinition]): s
 const FAULT_TABLES: Readonly<Record<string, readonly (readonly string[])[]>> = {
   catalogue: [
     ['Fault', 'Target', 'Has a duration', 'Opt-in'],
-    ...FAULTS.map(([name, { targetType, isInstant, isOptIn }]) => [
+    ...FAULTS.map(([name, { targetType, isOptIn }]) => [
       `[\`${name}\`](#${name.toLowerCase()})`,
       targetType,
-      isInstant ? 'no' : 'yes',
+      hasDuration(name) ? 'yes' : 'no',
       isOptIn ? 'yes' : 'no',
     ]),
   ],

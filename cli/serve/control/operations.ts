@@ -6,12 +6,8 @@ import { loadWorld, saveWorld } from '../../../engine/cluster/save.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import type { ClientFaults } from '../../../engine/library/client-fault-types.ts'
 import {
-  FAULT_KINDS,
   type Fault,
-  type FaultKind,
-  hasDuration,
   injectionFacts,
-  isFaultKind,
   recoveryFacts,
   scheduleRecovery,
   targetsOf,
@@ -19,6 +15,7 @@ import {
 } from '../../../engine/search/faults/catalogue.ts'
 import { isClientFaultKind } from '../../../engine/search/faults/client-faults.ts'
 import { faultsOnTargets } from '../../../engine/search/faults/find-target.ts'
+import { FAULT_KINDS, type FaultKind, hasDuration, isFaultKind } from '../../../engine/search/faults/kinds.ts'
 import { parseDuration } from '../../../engine/std/duration.ts'
 import { END_OF_TIME, type Millis } from '../../../engine/std/time.ts'
 import { unknownName } from '../../arguments/suggest.ts'

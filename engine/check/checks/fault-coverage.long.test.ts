@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { FAULT_KINDS } from '../../search/faults/catalogue.ts'
+import { FAULT_KINDS } from '../../search/faults/kinds.ts'
 import '../../parts/index.ts'
 import { deployment } from '../../../tests/helpers/check-fixtures.ts'
 import { faultCoverageLines, kindRows } from '../findings/checks/fault-coverage-text.ts'

@@ -2,7 +2,8 @@
 
 import fc from 'fast-check'
 import type { World } from '../../cluster/world.ts'
-import { explorePointsOf, FAULT_KINDS, targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
+import { explorePointsOf, targetsOf, targetTypeOf } from '../../search/faults/catalogue.ts'
+import { FAULT_KINDS } from '../../search/faults/kinds.ts'
 import { draw, pick } from '../../std/draw.ts'
 import { fail } from '../arguments.ts'
 import { withVersion3Random } from '../properties/fast-check-3.ts'

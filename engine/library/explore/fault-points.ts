@@ -1,6 +1,7 @@
 /** Enumerates the faults that a fault-free run allows: one for each write and each watch event, not for each instant. */
-import { explorePointsOf, FAULT_KINDS, isFaultKind } from '../../search/faults/catalogue.ts'
+import { explorePointsOf } from '../../search/faults/catalogue.ts'
 import { CLIENT_EXPLORE_POINTS } from '../../search/faults/client-faults.ts'
+import { FAULT_KINDS, isFaultKind } from '../../search/faults/kinds.ts'
 import { evenlySpaced } from '../../search/plan.ts'
 import { getOwn } from '../../std/own.ts'
 import { watchedResources } from '../controller/cache.ts'

@@ -3,13 +3,8 @@
  * their methods, so they combine with those of the user's copy. The published types refer to the user's copy.
  */
 import fc, { type Arbitrary } from 'fast-check'
-import {
-  DEFAULT_FAULT_KINDS,
-  FAULT_KINDS,
-  hasDuration,
-  type TargetType,
-  targetTypeOf,
-} from '../../search/faults/catalogue.ts'
+import { DEFAULT_FAULT_KINDS, type TargetType, targetTypeOf } from '../../search/faults/catalogue.ts'
+import { FAULT_KINDS, hasDuration } from '../../search/faults/kinds.ts'
 import { DURATION, fail, integer, millisOf, requireKnown, requireOptions, STRINGS, type } from '../arguments.ts'
 import { withVersion3Methods } from './fast-check-3.ts'
 import { addVersion5Iterators } from './fast-check-5.ts'

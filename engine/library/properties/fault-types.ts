@@ -1,5 +1,5 @@
 /** Faults and plans as plain data, which fast-check can generate, shrink and print. */
-import type { FaultKind } from '../../search/faults/definitions.ts'
+import type { FaultKind } from '../../search/faults/kinds.ts'
 import type { WaitStep } from '../expectations/types.ts'
 import type { TrafficStep } from '../traffic/types.ts'
 import type { Duration } from '../types.ts'

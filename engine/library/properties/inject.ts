@@ -3,9 +3,7 @@
 import { act } from '../../cluster/run.ts'
 import type { World } from '../../cluster/world.ts'
 import {
-  FAULT_KINDS,
   faultOnPickedTarget,
-  hasDuration,
   injectionFacts,
   parametersOf,
   type Fault as ResolvedFault,
@@ -16,6 +14,7 @@ import {
 import { FAULT_PARAMETERS } from '../../search/faults/fault.ts'
 import { faultDetailsText } from '../../search/faults/fault-text.ts'
 import { faultsOnTargets } from '../../search/faults/find-target.ts'
+import { FAULT_KINDS, hasDuration } from '../../search/faults/kinds.ts'
 import { isLabelSelector } from '../../search/faults/target-selector.ts'
 import {
   BOOLEAN,

@@ -15,7 +15,7 @@ import {
   sometimes,
   verify,
 } from '../../index.ts'
-import { FAULT_KINDS } from '../../search/faults/catalogue.ts'
+import { FAULT_KINDS } from '../../search/faults/kinds.ts'
 
 /** The CommonJS build has classes of its own, as a user's copy has. */
 const fc: typeof bundled = createRequire(import.meta.url)('fast-check')

@@ -5,15 +5,12 @@
 import type { Fact } from '../../cluster/fact.ts'
 import { scheduleFact, type World } from '../../cluster/world.ts'
 import type { Millis } from '../../std/time.ts'
-import { FAULT_DEFINITIONS, type Fault, type FaultKind } from './definitions.ts'
+import { FAULT_DEFINITIONS, type Fault } from './definitions.ts'
 import { FAULT_DEFAULTS, type FaultParameter, type TargetType } from './fault.ts'
+import { FAULT_KINDS, type FaultKind } from './kinds.ts'
 import { TARGETS } from './targets.ts'
 
-export type { Fault, FaultKind, TargetType }
-
-export const FAULT_KINDS = Object.keys(FAULT_DEFINITIONS) as readonly FaultKind[]
-
-export const isFaultKind = (name: unknown): name is FaultKind => FAULT_KINDS.includes(name as FaultKind)
+export type { Fault, TargetType }
 
 /** The faults that a search injects if the user names none. */
 export const DEFAULT_FAULT_KINDS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !FAULT_DEFINITIONS[kind].isOptIn)
@@ -28,8 +25,6 @@ export const describeFault = (kind: FaultKind): string => FAULT_DEFINITIONS[kind
 export const targetTypeOf = (kind: FaultKind): TargetType => FAULT_DEFINITIONS[kind].targetType
 
 export const interruptsWrites = (kind: FaultKind): boolean => FAULT_DEFINITIONS[kind].interruptsWrites === true
-
-export const hasDuration = (kind: FaultKind): boolean => !FAULT_DEFINITIONS[kind].isInstant
 
 /** The types of fault point at which `explore` tries this fault on a controller under test. */
 export const explorePointsOf = (kind: FaultKind): readonly string[] => FAULT_DEFINITIONS[kind].explorePoints ?? []

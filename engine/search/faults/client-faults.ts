@@ -1,5 +1,5 @@
 /** The part of the fault catalogue that applies to a real client of a served cluster. docs/faults.md is generated from this table. */
-import type { FaultKind } from './definitions.ts'
+import type { FaultKind } from './kinds.ts'
 
 /** A fault has the name of its counterpart for a simulated controller, if there is one. */
 export type ClientFaultKind =

@@ -1,6 +1,6 @@
 /**
- * Defines each fault that can be injected into a simulated cluster: its type of target, and the facts that start and end it. The type
- * `FaultKind` and docs/faults.md follow from this table.
+ * Defines each fault that can be injected into a simulated cluster: its type of target, and the facts that start and end it.
+ * docs/faults.md follows from this table.
  */
 import type { Component } from '../../cluster/control-plane/state.ts'
 import type { CloudOperation, Fact } from '../../cluster/fact.ts'
@@ -15,6 +15,7 @@ import {
   type FaultSettings,
   type TargetType,
 } from './fault.ts'
+import type { FaultKind } from './kinds.ts'
 import { ALL_NODES, replaceableNodes } from './node-sets.ts'
 import { delayNetwork, deletePod, hangContainers, killContainers } from './pod-faults.ts'
 
@@ -33,8 +34,6 @@ export interface FaultDefinition {
   /** The target of a Check's step that names none. */
   readonly defaultTarget?: string
   readonly parameters?: readonly Exclude<FaultParameter, 'all'>[]
-  /** It happens once, and has no duration. */
-  readonly isInstant?: true
   /** It interrupts a program, so a search injects it right after each write of that program. */
   readonly interruptsWrites?: true
   /** A search injects it only if the user names it. */
@@ -66,13 +65,8 @@ const stallWatch = ({ target }: FaultSettings): readonly Fact[] => [{ type: 'wat
 
 const resumeWatch = ({ target }: FaultSettings): readonly Fact[] => [{ type: 'watch/resumed', client: target }]
 
-/** Keeps the names in the type of the table, so that `FaultKind` can be derived from it. */
-const defineFaults = <Kind extends string>(
-  definitions: Record<Kind, FaultDefinition>,
-): Readonly<Record<Kind, FaultDefinition>> => definitions
-
-/** The order is part of the search: it decides which fault a seed chooses. Add new faults at the end, as opt-in. */
-export const FAULT_DEFINITIONS = defineFaults({
+/** A new fault must be opt-in, because it would otherwise change the faults that a seed chooses. */
+export const FAULT_DEFINITIONS: Readonly<Record<FaultKind, FaultDefinition>> = {
   NodeCrash: {
     description: 'A node loses power, and boots again later.',
     chinese: '节点断电，稍后重新启动。',
@@ -101,7 +95,6 @@ export const FAULT_DEFINITIONS = defineFaults({
     details: 'This is what `kubectl delete pod` does, so a PodDisruptionBudget does not prevent it.',
     example: 'target: app=web',
     targetType: 'Pod',
-    isInstant: true,
     inject: deletePod,
   },
   ContainerCrash: {
@@ -110,7 +103,6 @@ export const FAULT_DEFINITIONS = defineFaults({
     details: 'The containers get no SIGTERM and no preStop hook. With `container`, only that container is killed.',
     example: 'target: app=web, container: web',
     targetType: 'Pod',
-    isInstant: true,
     interruptsWrites: true,
     parameters: ['container'],
     shorthands: ['crashContainer()'],
@@ -189,7 +181,6 @@ export const FAULT_DEFINITIONS = defineFaults({
     details: 'The write has no effect, so the controller has to repeat it.',
     example: 'target: replicaset-controller',
     targetType: 'controller',
-    isInstant: true,
     interruptsWrites: true,
     isOptIn: true,
     inject: ({ target }) => [{ type: 'requests/lost', client: target, count: 1 }],
@@ -200,7 +191,6 @@ export const FAULT_DEFINITIONS = defineFaults({
     details: 'A controller that simply repeats the write may do the same thing twice.',
     example: 'target: replicaset-controller',
     targetType: 'controller',
-    isInstant: true,
     interruptsWrites: true,
     isOptIn: true,
     explorePoints: ['lostResponse'],
@@ -224,7 +214,6 @@ export const FAULT_DEFINITIONS = defineFaults({
     chinese: '杀死某个控制平面组件的领导者（leader），随后由 kubelet 重启。',
     example: 'target: etcd',
     targetType: 'control plane component',
-    isInstant: true,
     isOptIn: true,
     inject: ({ target }) => [
       { type: 'control-plane/event', event: { type: 'member/killed', component: target as Component } },
@@ -265,7 +254,6 @@ export const FAULT_DEFINITIONS = defineFaults({
     chinese: '云提供商删除节点的实例，该节点不再恢复。',
     example: 'target: node-1',
     targetType: 'cloud instance',
-    isInstant: true,
     isOptIn: true,
     inject: ({ target }) => [cloudFact({ do: 'delete', machine: target })],
   },
@@ -324,7 +312,6 @@ export const FAULT_DEFINITIONS = defineFaults({
     example: 'target: all',
     targetType: 'set of managed nodes',
     defaultTarget: ALL_NODES,
-    isInstant: true,
     isOptIn: true,
     inject: ({ target }, world) => [{ type: 'nodeUpgrade/requested', nodes: replaceableNodes(world, target) }],
   },
@@ -352,10 +339,7 @@ export const FAULT_DEFINITIONS = defineFaults({
     isOptIn: true,
     inject: ({ target, duration }) => [{ type: 'faults/isolated', machine: target, duration }],
   },
-})
-
-/** The name of a fault, which is the same in Checks, exercises, the library and `kubefold ctl`. See docs/faults.md. */
-export type FaultKind = keyof typeof FAULT_DEFINITIONS
+}
 
 export interface Fault extends FaultSettings {
   readonly fault: FaultKind

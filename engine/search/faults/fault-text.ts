@@ -1,8 +1,9 @@
 /** Describes an injected fault in a timeline. */
 import { formatDuration } from '../../std/duration.ts'
 import type { Millis } from '../../std/time.ts'
-import { type Fault, hasDuration, parametersOf } from './catalogue.ts'
+import { type Fault, parametersOf } from './catalogue.ts'
 import { ALL_REGISTRIES, FAULT_DEFAULTS } from './fault.ts'
+import { hasDuration } from './kinds.ts'
 
 export function faultTargetText({ fault, target, container }: Fault): string {
   if (fault === 'RegistryOutage' && target === ALL_REGISTRIES) return 'all registries'

@@ -1,5 +1,5 @@
 /** The words on the Pods, nodes and faults in the drawing of a run. The texts of other boxes, such as a Service, are in the recording. */
-import type { FaultKind } from '#engine/search/faults/catalogue.ts'
+import type { FaultKind } from '#engine/search/faults/kinds.ts'
 import { counted } from '#engine/std/plural.ts'
 
 type FaultWords = Readonly<Partial<Record<FaultKind, string>>>

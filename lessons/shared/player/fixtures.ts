@@ -1,7 +1,7 @@
 /** Recorded runs for tests. */
 import type { Marker, PropertyState, RecordedRun, Sentence } from '#engine/check/model/runs/recorded-run.ts'
 import type { NodeState, PodState, RunFrames, Track } from '#engine/check/model/runs/run-frames.ts'
-import type { FaultKind } from '#engine/search/faults/catalogue.ts'
+import type { FaultKind } from '#engine/search/faults/kinds.ts'
 
 /** It takes ten minutes, and is broken for 200 ms. `text` stands wherever a user's text can. */
 export function brokenRun(text = 'web'): RecordedRun {

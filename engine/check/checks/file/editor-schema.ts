@@ -8,7 +8,8 @@
  * The schema does not validate conditions, scripts, names that refer to other fields, or limits on parsed values, such as the longest
  * duration. The manifests beside a Check in the same file are not validated either (see `MANIFEST`).
  */
-import { defaultTargetOf, FAULT_ALIASES, FAULT_KINDS, type FaultKind } from '../../../search/faults/catalogue.ts'
+import { defaultTargetOf, FAULT_ALIASES } from '../../../search/faults/catalogue.ts'
+import { FAULT_KINDS, type FaultKind } from '../../../search/faults/kinds.ts'
 import { DURATION_UNITS } from '../../../std/duration.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { getOwn } from '../../../std/own.ts'

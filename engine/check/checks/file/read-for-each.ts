@@ -1,5 +1,6 @@
 /** Validates the field `forEach` of a step against the step's action. */
-import { type FaultKind, type TargetType, targetTypeOf } from '../../../search/faults/catalogue.ts'
+import { type TargetType, targetTypeOf } from '../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import type { CheckFieldPath, ForEachSubject } from './check-file.ts'
 import { addFieldError, type ProblemCollector } from './field-problems.ts'
 import type { StepFields } from './schema.ts'

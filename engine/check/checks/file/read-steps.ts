@@ -1,12 +1,7 @@
 /** Reads `spec.steps` of a Check: it decides which action each step has, and at what time it starts. */
 
-import {
-  defaultTargetOf,
-  type FaultKind,
-  hasDuration,
-  parametersFrom,
-  parametersOf,
-} from '../../../search/faults/catalogue.ts'
+import { defaultTargetOf, parametersFrom, parametersOf } from '../../../search/faults/catalogue.ts'
+import { type FaultKind, hasDuration } from '../../../search/faults/kinds.ts'
 import { isLabelSelector } from '../../../search/faults/target-selector.ts'
 import { byTime } from '../../../search/plan.ts'
 import { parseScript } from '../../../shell/parse.ts'

@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import { readShared } from '../../../cluster/history.ts'
 import { RELEASES } from '../../../images/registry/releases.ts'
-import { FAULT_KINDS } from '../../../search/faults/catalogue.ts'
+import { FAULT_KINDS } from '../../../search/faults/kinds.ts'
 import { sum } from '../../../std/lists.ts'
 import { hours } from '../../../std/time.ts'
 import type { CheckSource, RunPlan } from '../../model/runs/run-plan.ts'

@@ -5,7 +5,7 @@
  * other facts, for example to see whether a start of 1s still loses requests.
  */
 
-import type { FaultKind } from '../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { ORDINARY_PROGRAM, type ProgramFact } from '../../model/runs/ordinary-program.ts'
 import { retargetedSteps } from '../advice/replay.ts'

@@ -9,14 +9,13 @@ import { allPods } from '../../../cluster/world.ts'
 import { isVisible } from '../../../conditions/functions/objects.ts'
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
 import {
-  type FaultKind,
-  hasDuration,
   interruptsWrites,
   parametersFrom,
   targetsOf,
   targetTypeOf,
   totalDurationOf,
 } from '../../../search/faults/catalogue.ts'
+import { type FaultKind, hasDuration } from '../../../search/faults/kinds.ts'
 import { evenlySpaced } from '../../../search/plan.ts'
 import { type Fails, removeChunks, shortestTime, shrinkEach } from '../../../search/shrink.ts'
 import { groupBy } from '../../../std/group-by.ts'

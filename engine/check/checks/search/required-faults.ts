@@ -17,13 +17,8 @@ import { keyOf } from '../../../api/object.ts'
 import { HOSTNAME_LABEL } from '../../../api/well-known-names.ts'
 import type { World } from '../../../cluster/world.ts'
 import { getObject } from '../../../etcd/store.ts'
-import {
-  coincidesWithRollout,
-  type FaultKind,
-  targetsOf,
-  targetTypeOf,
-  totalDurationOf,
-} from '../../../search/faults/catalogue.ts'
+import { coincidesWithRollout, targetsOf, targetTypeOf, totalDurationOf } from '../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import { remainingNodes } from '../../../search/faults/targets.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { distinctBy, interleave, unique } from '../../../std/lists.ts'

@@ -3,7 +3,7 @@
 import type { World } from '../../../cluster/world.ts'
 import type { NameReference } from '../../../conditions/name-reference.ts'
 import type { CheckProblemText } from '../../../conditions/problems/problem-text.ts'
-import type { FaultKind } from '../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import { distinctBy } from '../../../std/lists.ts'
 import type { MisleadingReadiness } from '../../findings/checks/check-wording.ts'
 import { describeUnmodelled } from '../../findings/checks/unmodelled.ts'

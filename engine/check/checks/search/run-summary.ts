@@ -1,6 +1,6 @@
 /** Turns what a run has shown into plain data, which a thread returns or a shard records, and adds such data to a result. */
 import type { CheckProblemText } from '../../../conditions/problems/problem-text.ts'
-import type { FaultKind } from '../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import type { MisleadingReadiness } from '../../findings/checks/check-wording.ts'
 import type { ToleratedFailure } from '../../model/results/check-result.ts'
 import type { TrafficResult } from '../../model/runs/run-metrics.ts'

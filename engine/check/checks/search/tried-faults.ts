@@ -1,6 +1,6 @@
 /** Counts what the runs of a random search have tried. It reads only plain data, so that threads and shards give the same count. */
 
-import { type FaultKind, hasDuration } from '../../../search/faults/catalogue.ts'
+import { type FaultKind, hasDuration } from '../../../search/faults/kinds.ts'
 import { unique, uniqueSorted } from '../../../std/lists.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { KindCoverage } from '../../model/runs/fault-coverage.ts'

@@ -8,7 +8,8 @@
  */
 
 import type { ReplayRecording } from '../../../cluster/history.ts'
-import { hasDuration, parametersFrom } from '../../../search/faults/catalogue.ts'
+import { parametersFrom } from '../../../search/faults/catalogue.ts'
+import { hasDuration } from '../../../search/faults/kinds.ts'
 import { formatDuration } from '../../../std/duration.ts'
 import { unique } from '../../../std/lists.ts'
 import { type Millis, minutes } from '../../../std/time.ts'

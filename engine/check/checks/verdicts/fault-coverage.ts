@@ -1,6 +1,6 @@
 /** Works out what the verdicts of a Check cover: what its search has tried, and what it has left out. */
 
-import { FAULT_KINDS, hasDuration } from '../../../search/faults/catalogue.ts'
+import { FAULT_KINDS, hasDuration } from '../../../search/faults/kinds.ts'
 import { sum } from '../../../std/lists.ts'
 import type { CheckCoverage, FaultCoverage, KindCoverage, Omission } from '../../model/runs/fault-coverage.ts'
 import type { CheckFile, FaultBudget } from '../file/check-file.ts'

@@ -1,7 +1,7 @@
 /** Compares what a Check asks for with what its runs did, to find the settings that another setting has made pointless. */
 import { UNREACHABLE_TAINT } from '../../../api/well-known-names.ts'
 import { allPods, type World } from '../../../cluster/world.ts'
-import { type FaultKind, hasDuration } from '../../../search/faults/catalogue.ts'
+import { type FaultKind, hasDuration } from '../../../search/faults/kinds.ts'
 import { isApplicationPod } from '../../../search/faults/targets.ts'
 import { type Millis, minutes, seconds } from '../../../std/time.ts'
 import type { CheckCoverage, Shortfall } from '../../model/runs/fault-coverage.ts'

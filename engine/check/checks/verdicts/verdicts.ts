@@ -7,7 +7,8 @@
 
 import type { World } from '../../../cluster/world.ts'
 import { describeMismatch } from '../../../conditions/problems/name-mismatch.ts'
-import { hasDuration, targetTypeOf } from '../../../search/faults/catalogue.ts'
+import { targetTypeOf } from '../../../search/faults/catalogue.ts'
+import { hasDuration } from '../../../search/faults/kinds.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'
 import { type CheckBrokenCause, checkBrokenRule, mistakeInCheckFix } from '../../findings/checks/check-broken.ts'

@@ -1,5 +1,6 @@
 /** The wording for what the scenarios of an application have tried. Every format of the report uses it. */
-import { coincidesWithRollout, FAULT_KINDS } from '../../../search/faults/catalogue.ts'
+import { coincidesWithRollout } from '../../../search/faults/catalogue.ts'
+import { FAULT_KINDS } from '../../../search/faults/kinds.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { joinWords } from '../../../std/sentences.ts'
 import type { ScenarioCoverage } from '../../model/runs/fault-coverage.ts'

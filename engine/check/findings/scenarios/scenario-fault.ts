@@ -1,5 +1,6 @@
 /** The rule of each fault that runs as a scenario, such as `scenario-PodDeletion`. */
-import { describeFault, FAULT_KINDS, type FaultKind } from '../../../search/faults/catalogue.ts'
+import { describeFault } from '../../../search/faults/catalogue.ts'
+import { FAULT_KINDS, type FaultKind } from '../../../search/faults/kinds.ts'
 import type { Rule } from '../rule.ts'
 import { describeScenarioCause, type ScenarioCause } from './disruption-cause.ts'
 

@@ -3,7 +3,7 @@
  *
  * A "generated" fault is chosen by the search, at random or exhaustively, and is not written in the steps of the Check.
  */
-import type { FaultKind } from '../../../search/faults/definitions.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import type { Millis } from '../../../std/time.ts'
 
 export type SearchMode = 'random' | 'exhaustive'

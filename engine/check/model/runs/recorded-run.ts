@@ -3,7 +3,7 @@
  * `frames.times`.
  */
 import type { Language } from '../../../diagnosis/text/cause-text.ts'
-import type { FaultKind } from '../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { RunActivity } from './run-activity.ts'
 import type { RunFrames } from './run-frames.ts'

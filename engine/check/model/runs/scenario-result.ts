@@ -3,7 +3,7 @@
  * each workload whether it stayed available and whether the operation finished.
  */
 
-import { FAULT_KINDS, type FaultKind } from '../../../search/faults/catalogue.ts'
+import { FAULT_KINDS, type FaultKind } from '../../../search/faults/kinds.ts'
 import type { Millis } from '../../../std/time.ts'
 import type { Gap } from '../findings/finding.ts'
 import type { ScenarioCoverage } from './fault-coverage.ts'

@@ -1,5 +1,5 @@
 /** Turns the periods in which a workload failed into harm. */
-import type { FaultKind } from '../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import { sum } from '../../../std/lists.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import type { Harm } from '../../model/risks/risk-report.ts'

@@ -1,5 +1,5 @@
 /** Says what a fault does by definition. No manifest prevents it, so it is stated in the table, and is no risk. */
-import type { FaultKind } from '../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../search/faults/kinds.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 
 export interface InjectedFault {

@@ -2,7 +2,7 @@
 
 import { keyOf } from '../../../api/object.ts'
 import { autoscalerOf } from '../../../diagnosis/lookup/stored-workload.ts'
-import { isFaultKind } from '../../../search/faults/catalogue.ts'
+import { isFaultKind } from '../../../search/faults/kinds.ts'
 import { unique } from '../../../std/lists.ts'
 import { unmeasuredServicesOf } from '../../deploy/monitor/routes.ts'
 import type { DeployedWorkload } from '../../deploy/monitor/workload.ts'

@@ -4,7 +4,8 @@
  */
 import { podsByWorkload } from '../../../cluster/pod-workloads.ts'
 import { clusterNodes } from '../../../diagnosis/lookup/cluster-state.ts'
-import { type FaultKind, isFaultKind, targetsOf, targetTypeOf } from '../../../search/faults/catalogue.ts'
+import { targetsOf, targetTypeOf } from '../../../search/faults/catalogue.ts'
+import { type FaultKind, isFaultKind } from '../../../search/faults/kinds.ts'
 import { sum, unique } from '../../../std/lists.ts'
 import type { ScenarioCoverage } from '../../model/runs/fault-coverage.ts'
 import type { ScenarioName } from '../../model/runs/scenario-result.ts'

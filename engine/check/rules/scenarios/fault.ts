@@ -14,9 +14,7 @@ import type { WorkloadSymptom } from '../../../diagnosis/outages/explain.ts'
 import {
   coincidesWithRollout,
   type Fault,
-  type FaultKind,
   faultOnTarget,
-  hasDuration,
   injectionFacts,
   scheduleRecovery,
   targetsOf,
@@ -25,6 +23,7 @@ import {
 } from '../../../search/faults/catalogue.ts'
 import { ALL_REGISTRIES } from '../../../search/faults/fault.ts'
 import { faultDetailsText } from '../../../search/faults/fault-text.ts'
+import { type FaultKind, hasDuration } from '../../../search/faults/kinds.ts'
 import { unique } from '../../../std/lists.ts'
 import { type Millis, minutes } from '../../../std/time.ts'
 import { abridged, timelineSinceStart } from '../../deploy/monitor/timeline.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { FAULT_KINDS } from '../../../search/faults/catalogue.ts'
+import { FAULT_KINDS } from '../../../search/faults/kinds.ts'
 import { type ConfigInput, readConfig } from '../../config/read.ts'
 import { deploy } from '../../deploy/cluster/deploy.ts'
 import { readManifests } from '../../load/files/read-manifests.ts'

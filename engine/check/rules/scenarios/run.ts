@@ -1,6 +1,6 @@
 /** Runs the scenarios against the deployed manifests. Returns a table of outcomes for each, and one finding for each root cause. */
 
-import { type FaultKind, isFaultKind } from '../../../search/faults/catalogue.ts'
+import { type FaultKind, isFaultKind } from '../../../search/faults/kinds.ts'
 import { limitMessage } from '../../../std/budget.ts'
 import { groupBy } from '../../../std/group-by.ts'
 import { unique } from '../../../std/lists.ts'

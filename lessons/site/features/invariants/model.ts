@@ -1,6 +1,6 @@
 /** What the Invariants tab and the workspace's worker exchange. Times are those of the cluster's clock. */
 import type { PropertyState } from '#engine/check/model/runs/recorded-run.ts'
-import type { FaultKind } from '#engine/search/faults/catalogue.ts'
+import type { FaultKind } from '#engine/search/faults/kinds.ts'
 import type { Millis } from '#engine/std/time.ts'
 
 export interface Invariant {

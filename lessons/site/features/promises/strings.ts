@@ -1,7 +1,7 @@
 /** The texts of an open promise. */
 
-import type { FaultKind } from '#engine/search/faults/definitions.ts'
 import type { TargetType } from '#engine/search/faults/fault.ts'
+import type { FaultKind } from '#engine/search/faults/kinds.ts'
 import type { Bilingual } from '#engine/std/bilingual.ts'
 import { counted } from '#engine/std/plural.ts'
 import type { Millis } from '#engine/std/time.ts'

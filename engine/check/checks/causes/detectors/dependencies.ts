@@ -4,7 +4,7 @@
  */
 
 import { withDistinctRoots } from '../../../../diagnosis/model/chain.ts'
-import type { FaultKind } from '../../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../../search/faults/kinds.ts'
 import { type DetectedCause, detected } from '../words/detected-cause.ts'
 import { causeOfChain, lastingChains } from '../words/diagnosed.ts'
 import type { Breach, Past } from '../words/model.ts'

@@ -1,5 +1,5 @@
 /** Turns a plan into the steps that a run adds to those of its Check. */
-import { hasDuration } from '../../../../search/faults/catalogue.ts'
+import { hasDuration } from '../../../../search/faults/kinds.ts'
 import type { RunPlan } from '../../../model/runs/run-plan.ts'
 import type { Step } from '../../file/check-file.ts'
 import type { GeneratedStep } from '../../run/check-run.ts'

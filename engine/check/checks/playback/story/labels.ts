@@ -1,8 +1,9 @@
 /** Words a step or a fault: as the label of its marker, and as the sentence of its moment. */
 
 import { code, fullCode } from '../../../../diagnosis/text/cause-text.ts'
-import { type Fault, type FaultKind, hasDuration } from '../../../../search/faults/catalogue.ts'
+import type { Fault } from '../../../../search/faults/catalogue.ts'
 import { ALL_REGISTRIES } from '../../../../search/faults/fault.ts'
+import { type FaultKind, hasDuration } from '../../../../search/faults/kinds.ts'
 import { amountText } from '../../../findings/checks/traffic-results.ts'
 import type { Sentence } from '../../../model/runs/recorded-run.ts'
 import { say, timeSpan, zh } from '../../causes/words/sentences.ts'

@@ -12,7 +12,8 @@
  * The field `runs` limits an exhaustive search only if the Check itself has `search: exhaustive`. The flag
  * `--exhaustive` ignores it.
  */
-import { type Fault, hasDuration, parametersFrom, totalDurationOf } from '../../../../search/faults/catalogue.ts'
+import { type Fault, parametersFrom, totalDurationOf } from '../../../../search/faults/catalogue.ts'
+import { hasDuration } from '../../../../search/faults/kinds.ts'
 import { unique } from '../../../../std/lists.ts'
 import { type Millis, seconds } from '../../../../std/time.ts'
 import { type CheckFile, durationOf, type FaultBudget } from '../../file/check-file.ts'

@@ -3,7 +3,7 @@
  * has been skipped as a close start.
  */
 
-import { type FaultKind, hasDuration } from '../../../../search/faults/catalogue.ts'
+import { type FaultKind, hasDuration } from '../../../../search/faults/kinds.ts'
 import { uniqueSorted } from '../../../../std/lists.ts'
 import type { Millis } from '../../../../std/time.ts'
 import type { CaseCount, FaultCoverage, KindCoverage } from '../../../model/runs/fault-coverage.ts'

@@ -3,13 +3,8 @@
  * returns one fault for several that are equivalent. The reductions are the rules by which the exhaustive search skips equivalent
  * faults, and the plain enumeration uses none.
  */
-import {
-  type FaultKind,
-  faultOnTarget,
-  injectionFacts,
-  targetsOf,
-  targetTypeOf,
-} from '../../../../search/faults/catalogue.ts'
+import { faultOnTarget, injectionFacts, targetsOf, targetTypeOf } from '../../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../../search/faults/kinds.ts'
 import { byTime } from '../../../../search/plan.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { groupBy } from '../../../../std/group-by.ts'

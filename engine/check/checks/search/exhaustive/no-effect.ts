@@ -9,7 +9,7 @@
 import { allContainers } from '../../../../api/pod-template.ts'
 import { stepWithFact } from '../../../../cluster/run.ts'
 import type { World } from '../../../../cluster/world.ts'
-import { type FaultKind, hasDuration } from '../../../../search/faults/catalogue.ts'
+import { type FaultKind, hasDuration } from '../../../../search/faults/kinds.ts'
 import { nextDue, upcoming } from '../../../../std/agenda.ts'
 import { lazy, memoize } from '../../../../std/cache.ts'
 import { groupBy } from '../../../../std/group-by.ts'

@@ -4,7 +4,8 @@
  * Between two such changes the fault finds its target, and all that depends on it, in the same state. The moments in
  * between differ only in how long it is until the next change, so the first and the last of them are the extremes.
  */
-import { type FaultKind, targetTypeOf } from '../../../../search/faults/catalogue.ts'
+import { targetTypeOf } from '../../../../search/faults/catalogue.ts'
+import type { FaultKind } from '../../../../search/faults/kinds.ts'
 import { memoize } from '../../../../std/cache.ts'
 import { groupBy } from '../../../../std/group-by.ts'
 import { hasSorted } from '../../../../std/sorted.ts'

@@ -13,7 +13,7 @@ import type { DaemonSet, Deployment, Pod } from '../../../../api/types.generated
 import type { World } from '../../../../cluster/world.ts'
 import { isBanOnConnections } from '../../../../conditions/connections/connection-bans.ts'
 import { allWorkloads, objectReadiness, type Snapshot, shortTitle } from '../../../../conditions/functions/objects.ts'
-import { hasDuration } from '../../../../search/faults/catalogue.ts'
+import { hasDuration } from '../../../../search/faults/kinds.ts'
 import { activePodsOf } from '../../../../search/faults/targets.ts'
 import { jsonAtPath, jsonEquals } from '../../../../std/json-value.ts'
 import { isSameList } from '../../../../std/lists.ts'

@@ -4,7 +4,7 @@
  */
 import { keyOf } from '../../../../api/object.ts'
 import { objectAt } from '../../../../conditions/functions/objects.ts'
-import { hasDuration } from '../../../../search/faults/catalogue.ts'
+import { hasDuration } from '../../../../search/faults/kinds.ts'
 import type { Millis } from '../../../../std/time.ts'
 import { serverLoads } from '../../../../traffic/statistics.ts'
 import type { RunMarker } from '../../../model/runs/run-metrics.ts'
