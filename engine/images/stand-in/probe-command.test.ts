@@ -44,6 +44,12 @@ test.each([
   'check | head --silent',
   'check | tail -20',
   'check | head -1 2>&-',
+  'echo ok >&2',
+  'echo ok >/dev/stderr',
+  'exec 2>&-; echo ok >/dev/null',
+  '(exec 2>&-); echo ok >&2',
+  'check | cat <>/dev/null',
+  ': > /no/such/folder/file || true',
   'check | tee /dev/stderr',
   'check | tail -n +2',
   'check | tee /dev/null',
@@ -122,6 +128,12 @@ test.each([
   '{ echo ok | head -1; } >&-',
   'echo ok >&-',
   'echo ok 2>&9',
+  'exec 2>&-; echo ok >&2',
+  'exec 2>&-; echo ok >/dev/stderr',
+  '{ echo ok >&2; } 2>&-',
+  'echo ok 2>&- >&2',
+  'echo ok 1</dev/null',
+  'set -o posix; : > /no/such/folder/file || true',
   'check | tr -d $UNSET',
   '{ echo b; echo a; } | sort -C',
   'check | head -n "$UNSET_COUNT"',
@@ -160,7 +172,22 @@ test.each([
   // These never end if their output is a pipe.
   [['sh', '-c', 'check | cat /dev/stdout']],
   [['sh', '-c', 'check | cat </dev/stdout']],
+  [['sh', '-c', 'check | cat <>/dev/stdout']],
+  [['bash', '--posix', '-c', ': </dev/tcp/localhost/80 || true']],
 ])('%j may fail', (argv) => expect(certainSuccessOf(argv)).toBeUndefined())
+
+test.each([
+  [': > /no/such/folder/file || true', false],
+  ['export READY=1 > /no/such/folder/file; true', false],
+  ['if unset READY < /no/such/file; then :; fi', false],
+  ['true > /no/such/folder/file || true', true],
+  ['{ :; } > /no/such/folder/file || true', true],
+  ['(: > /no/such/folder/file) || true', true],
+  [': > /dev/null', true],
+])('in a POSIX shell, whether `%s` cannot fail is %s', (script, cannotFail) => {
+  expect(spawnSync('bash', ['--posix', '-c', script]).status === 0).toBe(cannotFail)
+  expect(certainSuccessOf(['/bin/sh', '-c', script]) !== undefined).toBe(cannotFail)
+})
 
 test.each([
   [['/bin/true'], 0],

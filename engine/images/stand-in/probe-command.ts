@@ -6,8 +6,9 @@
  * A loop, a `case` or a command such as `eval` is not followed, and counts as a way to fail.
  *
  * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}` or `date -d nonsense`. These count as successes.
- * So do scripts that write to a descriptor which they have closed, as in `exec 2>&-; echo ok >&2`, and scripts that end dash but not bash:
- * `: > /read-only/file || true`, `check >&/dev/null || true` and `cat <<<text | cat`.
+ *
+ * The image's `sh` is assumed to understand the script. Dash rejects bash's syntax, such as `check >&/dev/null || true`, so that probe
+ * never passes there. In neither shell does it wait for the application.
  */
 import { sleepsIn } from '../../kinds/core/pod/lifecycle.ts'
 import { parseScript } from '../../shell/parse.ts'
@@ -15,7 +16,8 @@ import type { Item, Node, Pipeline, Redirect, Script } from '../../shell/syntax.
 import { memoizeByString } from '../../std/cache.ts'
 import type { Millis } from '../../std/time.ts'
 import { baseName } from '../file-tree.ts'
-import { ALWAYS_WRITABLE_FILE, isHarmlessFilter } from './harmless-filter.ts'
+import { isHarmlessFilter } from './harmless-filter.ts'
+import { closesStandardError, isRiskyRedirect } from './risky-redirects.ts'
 import { EXIT_ON_ERROR, literalText, scriptCallOf, TRIVIAL_COMMANDS } from './script-call.ts'
 
 /**
@@ -46,10 +48,13 @@ const succeeding = (before: Paths): Paths => ({ success: earliest(before), failu
 const failing = (before: Paths): Paths => ({ success: NEVER, failure: earliest(before) })
 const undecided = (before: Paths): Paths => union(succeeding(before), failing(before))
 
-/** A shell or a subshell. Once `set -e` or `set -o pipefail` may have run, it stays in effect, so `set +e` is ignored. */
+/** A shell or a subshell. Once `set -e`, `set -o pipefail` or `2>&-` may have run, it stays in effect, so `set +e` is ignored. */
 interface Shell {
+  /** It follows POSIX where bash by default does not. Bash does so too if it is called as `sh`. */
+  isPosix: boolean
   exitsOnError: boolean
   hasPipefail: boolean
+  mayLackStandardError: boolean
   /** The paths on which it has exited so far. */
   exits: Paths
 }
@@ -59,6 +64,9 @@ const HARMLESS_COMMANDS: readonly string[] = ['ls', 'pwd', 'id', 'whoami', 'host
 
 /** These may end the shell, or change how it ends. */
 const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', 'kill', 'return']
+
+/** POSIX calls these special built-ins: the shell exits if a redirection of one fails, even before `|| true`. */
+const SPECIAL_BUILTINS: readonly string[] = [':', 'exit', 'export', 'readonly', 'set', 'shift', 'times', 'unset']
 
 /** `sleep 5` succeeds after five seconds. The length of `sleep $DELAY` is unknown, so it is treated like a program that may fail. */
 function afterSleep(args: readonly string[], before: Paths): Paths {
@@ -76,19 +84,13 @@ function afterProgram([program = '', ...args]: readonly string[], before: Paths)
   return TRIVIAL_COMMANDS.includes(name) || isHarmless ? succeeding(before) : undecided(before)
 }
 
-/** `> /dev/tcp/localhost/80` may fail. So may `>&3`, if an earlier command could not open descriptor 3. `2>&1` cannot fail. */
-function mayFailToRedirect({ descriptor, kind, target }: Redirect): boolean {
-  const name = literalText(target)
-  if (kind === '<') return name !== '/dev/null'
-  // `echo ok >&-` fails, because it cannot write. Only the closing of descriptor 2, as in `head -1 2>&-`, counts as harmless.
-  if (kind === '>&' && name === '-') return descriptor !== 2
-  return !ALWAYS_WRITABLE_FILE.test(name) && !(kind === '>&' && /^[12]$/.test(name))
-}
+const redirectsOf = (node: Node): readonly Redirect[] => ('redirects' in node ? node.redirects : [])
 
-const hasRiskyRedirect = (node: Node): boolean => 'redirects' in node && node.redirects.some(mayFailToRedirect)
+const hasRiskyRedirect = (node: Node, shell: Shell): boolean =>
+  redirectsOf(node).some((redirect) => isRiskyRedirect(redirect, shell.mayLackStandardError))
 
-const succeedsAsFilter = (node: Node): boolean =>
-  node.kind === 'simple' && isHarmlessFilter(node.words.map(literalText)) && !hasRiskyRedirect(node)
+const succeedsAsFilter = (node: Node, shell: Shell): boolean =>
+  node.kind === 'simple' && isHarmlessFilter(node.words.map(literalText)) && !hasRiskyRedirect(node, shell)
 
 function exit(shell: Shell, paths: Paths): Paths {
   shell.exits = union(shell.exits, paths)
@@ -99,16 +101,18 @@ function exit(shell: Shell, paths: Paths): Paths {
 function setOptions(shell: Shell, options: readonly string[]): void {
   shell.exitsOnError ||= options.some((option) => option === '' || EXIT_ON_ERROR.test(option))
   shell.hasPipefail ||= options.some((option) => option === '' || option === 'pipefail')
+  shell.isPosix ||= options.some((option) => option === 'posix' || option === '--posix')
 }
 
 function followSimpleCommand(node: Extract<Node, { kind: 'simple' }>, shell: Shell, before: Paths): Paths {
   const words = node.words.map(literalText)
   const [program = '', ...args] = words
+  if (shell.isPosix && SPECIAL_BUILTINS.includes(program) && hasRiskyRedirect(node, shell)) exit(shell, failing(before))
   if (program === 'exit' && args.length === 0) return exit(shell, before)
   if (program === 'exit') return exit(shell, args[0] === '0' ? succeeding(before) : undecided(before))
   if (program === 'exec' && args.length > 0) return exit(shell, afterProgram(args, before))
   // Without a program, `exec` only opens descriptors, and a POSIX shell exits if that fails.
-  if (program === 'exec') return hasRiskyRedirect(node) ? exit(shell, undecided(before)) : succeeding(before)
+  if (program === 'exec') return hasRiskyRedirect(node, shell) ? exit(shell, undecided(before)) : succeeding(before)
   if (UNFOLLOWED_COMMANDS.includes(program)) return exit(shell, undecided(before))
   if (program === 'set' && earliest(before) !== NEVER) setOptions(shell, args)
   return afterProgram(words, before)
@@ -158,8 +162,10 @@ function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean):
 }
 
 function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
+  shell.mayLackStandardError ||= redirectsOf(node).some(closesStandardError)
+  const mayFailToRedirect = hasRiskyRedirect(node, shell)
   const after = followBody(node, shell, before, isTested)
-  return hasRiskyRedirect(node) ? union(after, failing(before)) : after
+  return mayFailToRedirect ? union(after, failing(before)) : after
 }
 
 /** The last command of a pipeline decides its status, unless `pipefail` is on. */
@@ -168,7 +174,7 @@ function followPipeline({ negated, commands }: Pipeline, shell: Shell, before: P
   const followLast = (within: Shell): Paths => followCommand(last, within, before, isTested || negated)
   const followPiped = (): Paths => {
     if (shell.hasPipefail) return undecided(before)
-    return succeedsAsFilter(last) ? succeeding(before) : inSubshell(shell, followLast)
+    return succeedsAsFilter(last, shell) ? succeeding(before) : inSubshell(shell, followLast)
   }
   const after = commands.length > 1 ? followPiped() : followLast(shell)
   if (negated) return { success: after.failure, failure: after.success }
@@ -198,7 +204,13 @@ function pathsThrough(argv: readonly string[]): Paths {
   if (!call) return afterProgram(argv, START)
   const parsed = parseScript(call.text)
   if (!('script' in parsed)) return failing(START)
-  const shell: Shell = { exitsOnError: false, hasPipefail: false, exits: NO_PATH }
+  const shell: Shell = {
+    isPosix: baseName(argv[0]!) !== 'bash',
+    exitsOnError: false,
+    hasPipefail: false,
+    mayLackStandardError: false,
+    exits: NO_PATH,
+  }
   setOptions(shell, call.options)
   return inSubshell(shell, (subshell) => followScript(parsed.script, subshell, START, false))
 }
