@@ -1,9 +1,10 @@
 import { defineConfig } from 'vitest/config'
+import { NODE_COMPILE_CACHE } from './tests/helpers/compile-cache.ts'
 
 export default defineConfig({
   test: {
     include: ['tests/browser/**/*.test.ts'],
-    env: { KUBEFOLD_NO_CACHE: '1' },
+    env: { KUBEFOLD_NO_CACHE: '1', NODE_COMPILE_CACHE },
     testTimeout: 240_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },

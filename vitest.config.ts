@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { NODE_COMPILE_CACHE } from './tests/helpers/compile-cache.ts'
 import { globWithSlashes } from './tests/helpers/glob.ts'
 import { ALL_FILES, ISOLATED, OWN_ENGINE, suiteOf, TRANSFORMED } from './tests/helpers/suites.ts'
 import { V8_FLAGS } from './tests/helpers/v8-flags.ts'
@@ -78,7 +79,7 @@ export default defineConfig({
       // Tests must not see what the developer has fetched.
       KUBEFOLD_CACHE: fromRoot('dist/empty-cache'),
       KUBEFOLD_NO_CACHE: '1',
-      NODE_COMPILE_CACHE: fromRoot('dist/compile-cache'),
+      NODE_COMPILE_CACHE,
     },
     testTimeout: 180_000,
     hookTimeout: 180_000,
