@@ -11,9 +11,7 @@
 import { type OptionSpec, readArguments } from '../../shell/commands/arguments.ts'
 import { CAT, CUT, HEAD, SORT, TAIL, TEE, UNIQ, WC } from '../../shell/commands/filter-options.ts'
 import { baseName } from '../file-tree.ts'
-
-/** Every container can write to these, so `tee /dev/stderr` cannot fail. */
-export const ALWAYS_WRITABLE_FILE = /^\/dev\/(?:null|stdout|stderr)$/
+import { isWritableFile, STANDARD_OUTPUT, type Writable } from './redirections.ts'
 
 /** `-` is the pipe itself. `/dev/stdout` is not listed, because reading it never ends. */
 const ALWAYS_READABLE_FILE = /^(?:-|\/dev\/null)$/
@@ -46,9 +44,10 @@ const SHORT_COUNT_COMMAND = /^(?:head -|tail [-+])\d+$/
  * True of `head -n 1`, but not of `head app.log`, which fails if that file is missing.
  * @param argv The command and its arguments. The caller passes '' for a word that the shell would expand, so `head -n $COUNT` arrives as
  * `['head', '-n', '']`. Such a word could be a missing file or an invalid value, so the command may fail.
+ * @param writable The descriptors to which it can write after its redirections.
  */
-export function isHarmlessFilter(argv: readonly string[]): boolean {
-  if (argv.includes('')) return false
+export function isHarmlessFilter(argv: readonly string[], writable: Writable): boolean {
+  if (argv.includes('') || !writable.includes(STANDARD_OUTPUT)) return false
   const name = baseName(argv[0] ?? '')
   // `tr` never takes a file.
   if (name === 'tr') return true
@@ -60,6 +59,7 @@ export function isHarmlessFilter(argv: readonly string[]): boolean {
   if (typeof parsed === 'string') return false
   const { riskyOptions = '', writesOperands } = filter
   if ([...riskyOptions].some((letter) => parsed.flags.has(letter) || letter in parsed.values)) return false
-  const harmlessFile = writesOperands ? ALWAYS_WRITABLE_FILE : ALWAYS_READABLE_FILE
-  return parsed.operands.every((operand) => harmlessFile.test(operand))
+  return parsed.operands.every((file) =>
+    writesOperands ? isWritableFile(file, writable) : ALWAYS_READABLE_FILE.test(file),
+  )
 }

@@ -7,8 +7,8 @@
  *
  * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}` or `date -d nonsense`. These count as successes.
  *
- * The image's `sh` is assumed to understand the script. Dash rejects bash's syntax, such as `check >&/dev/null || true`, so that probe
- * never passes there. In neither shell does it wait for the application.
+ * The image's `sh` is assumed to accept bash's syntax. Dash does not: there, `check >&/dev/null || true` always fails, and
+ * `check &>/dev/null` always succeeds, because it runs `check` in the background.
  */
 import { sleepsIn } from '../../kinds/core/pod/lifecycle.ts'
 import { parseScript } from '../../shell/parse.ts'
@@ -17,7 +17,7 @@ import { memoizeByString } from '../../std/cache.ts'
 import type { Millis } from '../../std/time.ts'
 import { baseName } from '../file-tree.ts'
 import { isHarmlessFilter } from './harmless-filter.ts'
-import { closesStandardError, isRiskyRedirect } from './risky-redirects.ts'
+import { followRedirections, STANDARD_OUTPUT, WRITABLE_AT_START, type Writable } from './redirections.ts'
 import { EXIT_ON_ERROR, literalText, scriptCallOf, TRIVIAL_COMMANDS } from './script-call.ts'
 
 /**
@@ -35,6 +35,8 @@ const START: Paths = { success: 0, failure: NEVER }
 
 const earliest = ({ success, failure }: Paths): Millis => Math.min(success, failure)
 
+const isReached = (paths: Paths): boolean => earliest(paths) !== NEVER
+
 const union = (one: Paths, other: Paths): Paths => ({
   success: Math.min(one.success, other.success),
   failure: Math.min(one.failure, other.failure),
@@ -48,13 +50,13 @@ const succeeding = (before: Paths): Paths => ({ success: earliest(before), failu
 const failing = (before: Paths): Paths => ({ success: NEVER, failure: earliest(before) })
 const undecided = (before: Paths): Paths => union(succeeding(before), failing(before))
 
-/** A shell or a subshell. Once `set -e`, `set -o pipefail` or `2>&-` may have run, it stays in effect, so `set +e` is ignored. */
+/** A shell or a subshell. Once an option such as `set -e` may have been set, it stays in effect, so `set +e` is ignored. */
 interface Shell {
-  /** It follows POSIX where bash by default does not. Bash does so too if it is called as `sh`. */
+  /** True for sh, dash and ash, and for bash with `--posix` or after `set -o posix`. */
   isPosix: boolean
   exitsOnError: boolean
   hasPipefail: boolean
-  mayLackStandardError: boolean
+  writable: Writable
   /** The paths on which it has exited so far. */
   exits: Paths
 }
@@ -65,8 +67,24 @@ const HARMLESS_COMMANDS: readonly string[] = ['ls', 'pwd', 'id', 'whoami', 'host
 /** These may end the shell, or change how it ends. */
 const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', 'kill', 'return']
 
-/** POSIX calls these special built-ins: the shell exits if a redirection of one fails, even before `|| true`. */
-const SPECIAL_BUILTINS: readonly string[] = [':', 'exit', 'export', 'readonly', 'set', 'shift', 'times', 'unset']
+/**
+ * A POSIX shell exits if a redirection of one of these fails, even if `|| true` follows. The standard's other special built-ins are in
+ * `UNFOLLOWED_COMMANDS`, or belong in a loop.
+ */
+const SPECIAL_BUILTINS: readonly string[] = [
+  ':',
+  'exec',
+  'exit',
+  'export',
+  'readonly',
+  'set',
+  'shift',
+  'times',
+  'unset',
+]
+
+/** These print nothing, so they succeed without standard output too. */
+const SILENT_COMMANDS: readonly string[] = ['true', ':', 'sleep']
 
 /** `sleep 5` succeeds after five seconds. The length of `sleep $DELAY` is unknown, so it is treated like a program that may fail. */
 function afterSleep(args: readonly string[], before: Paths): Paths {
@@ -76,9 +94,10 @@ function afterSleep(args: readonly string[], before: Paths): Paths {
 }
 
 /** The paths after a program has run. An unknown one may succeed or fail, and so may one such as `$CHECK`, whose name is '' here. */
-function afterProgram([program = '', ...args]: readonly string[], before: Paths): Paths {
+function afterProgram([program = '', ...args]: readonly string[], writable: Writable, before: Paths): Paths {
   const name = baseName(program)
   if (name === 'false') return failing(before)
+  if (!writable.includes(STANDARD_OUTPUT) && !SILENT_COMMANDS.includes(name)) return undecided(before)
   if (name === 'sleep') return afterSleep(args, before)
   const isHarmless = HARMLESS_COMMANDS.includes(name) && args.length === 0
   return TRIVIAL_COMMANDS.includes(name) || isHarmless ? succeeding(before) : undecided(before)
@@ -86,36 +105,38 @@ function afterProgram([program = '', ...args]: readonly string[], before: Paths)
 
 const redirectsOf = (node: Node): readonly Redirect[] => ('redirects' in node ? node.redirects : [])
 
-const hasRiskyRedirect = (node: Node, shell: Shell): boolean =>
-  redirectsOf(node).some((redirect) => isRiskyRedirect(redirect, shell.mayLackStandardError))
+/** Empty for a compound command, such as an `if`. */
+const wordsOf = (node: Node): readonly string[] => (node.kind === 'simple' ? node.words.map(literalText) : [])
 
-const succeedsAsFilter = (node: Node, shell: Shell): boolean =>
-  node.kind === 'simple' && isHarmlessFilter(node.words.map(literalText)) && !hasRiskyRedirect(node, shell)
+function succeedsAsFilter(node: Node, shell: Shell): boolean {
+  const { mayFail, writable } = followRedirections(redirectsOf(node), shell.writable)
+  return !mayFail && isHarmlessFilter(wordsOf(node), writable)
+}
 
 function exit(shell: Shell, paths: Paths): Paths {
   shell.exits = union(shell.exits, paths)
   return NO_PATH
 }
 
-/** An option that needs expansion is '', and may be any. */
+/** `--posix`, `-o posix` or `-euo posix` */
+const POSIX_OPTION = /(?:-[a-zA-Z]*o |--)posix/
+
+/** An option that needs expansion is '', and may be `-e` or `pipefail`. */
 function setOptions(shell: Shell, options: readonly string[]): void {
   shell.exitsOnError ||= options.some((option) => option === '' || EXIT_ON_ERROR.test(option))
   shell.hasPipefail ||= options.some((option) => option === '' || option === 'pipefail')
-  shell.isPosix ||= options.some((option) => option === 'posix' || option === '--posix')
+  shell.isPosix ||= POSIX_OPTION.test(options.join(' '))
 }
 
-function followSimpleCommand(node: Extract<Node, { kind: 'simple' }>, shell: Shell, before: Paths): Paths {
-  const words = node.words.map(literalText)
+function followSimpleCommand(words: readonly string[], shell: Shell, before: Paths): Paths {
   const [program = '', ...args] = words
-  if (shell.isPosix && SPECIAL_BUILTINS.includes(program) && hasRiskyRedirect(node, shell)) exit(shell, failing(before))
   if (program === 'exit' && args.length === 0) return exit(shell, before)
   if (program === 'exit') return exit(shell, args[0] === '0' ? succeeding(before) : undecided(before))
-  if (program === 'exec' && args.length > 0) return exit(shell, afterProgram(args, before))
-  // Without a program, `exec` only opens descriptors, and a POSIX shell exits if that fails.
-  if (program === 'exec') return hasRiskyRedirect(node, shell) ? exit(shell, undecided(before)) : succeeding(before)
+  if (program === 'exec' && args.length > 0) return exit(shell, afterProgram(args, shell.writable, before))
+  if (program === 'exec') return succeeding(before)
   if (UNFOLLOWED_COMMANDS.includes(program)) return exit(shell, undecided(before))
-  if (program === 'set' && earliest(before) !== NEVER) setOptions(shell, args)
-  return afterProgram(words, before)
+  if (program === 'set' && isReached(before)) setOptions(shell, args)
+  return afterProgram(words, shell.writable, before)
 }
 
 /**
@@ -146,7 +167,7 @@ function inSubshell(shell: Shell, follow: (subshell: Shell) => Paths): Paths {
 function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
   switch (node.kind) {
     case 'simple':
-      return followSimpleCommand(node, shell, before)
+      return followSimpleCommand(wordsOf(node), shell, before)
     case 'group':
       return followScript(node.body, shell, before, isTested)
     case 'subshell':
@@ -161,11 +182,22 @@ function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean):
   }
 }
 
+/**
+ * A redirection ends with its command, unless that is `exec`. All paths share one `Shell`, and some of them may skip the `exec`. So a
+ * descriptor that it closes stays closed, but one that it opens is not relied on.
+ */
 function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
-  shell.mayLackStandardError ||= redirectsOf(node).some(closesStandardError)
-  const mayFailToRedirect = hasRiskyRedirect(node, shell)
+  const [program = ''] = wordsOf(node)
+  const redirects = redirectsOf(node)
+  const writableBefore = shell.writable
+  const { mayFail, writable } = followRedirections(redirects, writableBefore)
+  if (mayFail && shell.isPosix && SPECIAL_BUILTINS.includes(program)) exit(shell, failing(before))
+  shell.writable = writable
   const after = followBody(node, shell, before, isTested)
-  return mayFailToRedirect ? union(after, failing(before)) : after
+  const keepsRedirections = program === 'exec' && isReached(before)
+  const restored = keepsRedirections ? [] : redirects.map(({ descriptor }) => descriptor)
+  shell.writable = writableBefore.filter((one) => restored.includes(one) || shell.writable.includes(one))
+  return mayFail ? union(after, failing(before)) : after
 }
 
 /** The last command of a pipeline decides its status, unless `pipefail` is on. */
@@ -201,14 +233,14 @@ const followScript = (script: Script, shell: Shell, before: Paths, isTested: boo
 
 function pathsThrough(argv: readonly string[]): Paths {
   const call = scriptCallOf(argv)
-  if (!call) return afterProgram(argv, START)
+  if (!call) return afterProgram(argv, WRITABLE_AT_START, START)
   const parsed = parseScript(call.text)
   if (!('script' in parsed)) return failing(START)
   const shell: Shell = {
     isPosix: baseName(argv[0]!) !== 'bash',
     exitsOnError: false,
     hasPipefail: false,
-    mayLackStandardError: false,
+    writable: WRITABLE_AT_START,
     exits: NO_PATH,
   }
   setOptions(shell, call.options)

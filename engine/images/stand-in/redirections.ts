@@ -1,0 +1,63 @@
+/**
+ * Follows the redirections of one command in a probe, for `probe-command.ts`. They can make the command fail in two ways. A redirection may
+ * fail itself, as `> /dev/tcp/localhost/80` does if nothing listens. Or it may take away the command's output, as `>&-` does.
+ *
+ * Left out: a command that reads from a closed input, such as `cat <&-`. It counts as a success. Readable descriptors are not tracked
+ * either, so `<&0` counts as a redirection that may fail.
+ */
+import type { Redirect } from '../../shell/syntax.ts'
+import { literalText } from './script-call.ts'
+
+/** The file descriptors to which a command can certainly write. */
+export type Writable = readonly number[]
+
+const STANDARD_INPUT = 0
+export const STANDARD_OUTPUT = 1
+const STANDARD_ERROR = 2
+
+export const WRITABLE_AT_START: Writable = [STANDARD_OUTPUT, STANDARD_ERROR]
+
+/** Every container can write to these three files, unless its script has closed the descriptor behind one. */
+export const isWritableFile = (file: string, writable: Writable): boolean =>
+  file === '/dev/null' ||
+  (file === '/dev/stdout' && writable.includes(STANDARD_OUTPUT)) ||
+  (file === '/dev/stderr' && writable.includes(STANDARD_ERROR))
+
+/** What one redirection does. */
+interface Effect {
+  readonly mayFail: boolean
+  readonly leavesDescriptorWritable: boolean
+}
+
+function effectOf({ descriptor, kind, target }: Redirect, writable: Writable): Effect {
+  const name = literalText(target)
+  const isHereDocument = kind === '<<' || kind === '<<<'
+  const namesDescriptor = kind === '>&' || kind === '<&'
+  if (isHereDocument || (namesDescriptor && name === '-')) return { mayFail: false, leavesDescriptorWritable: false }
+  if (namesDescriptor && /^\d$/.test(name))
+    return { mayFail: !writable.includes(Number(name)), leavesDescriptorWritable: true }
+  // `<>` opens a file in both directions. As standard input, it is read, so `cat <>/dev/stdout` never ends.
+  const isRead = kind === '<' || (kind === '<>' && descriptor === STANDARD_INPUT)
+  if (isRead) return { mayFail: name !== '/dev/null', leavesDescriptorWritable: false }
+  return { mayFail: !isWritableFile(name, writable), leavesDescriptorWritable: true }
+}
+
+export interface Redirected {
+  /** Whether one of the redirections may fail. The command then does not run. */
+  readonly mayFail: boolean
+  /** What the command can write to if it runs. */
+  readonly writable: Writable
+}
+
+/** A shell applies redirections from left to right, so `2>&- >&2` fails and `>&2 2>&-` does not. */
+export function followRedirections(redirects: readonly Redirect[], before: Writable): Redirected {
+  let writable = before
+  let mayFail = false
+  for (const redirect of redirects) {
+    const effect = effectOf(redirect, writable)
+    const others = writable.filter((descriptor) => descriptor !== redirect.descriptor)
+    writable = effect.leavesDescriptorWritable ? [...others, redirect.descriptor] : others
+    mayFail ||= effect.mayFail
+  }
+  return { mayFail, writable }
+}
