@@ -1,13 +1,13 @@
 /**
  * Names the faults that can be injected into a simulated cluster. `definitions.ts` says what each of them does. This file imports nothing,
- * so that a page can read an exercise without downloading the code that injects faults.
+ * so that a page of the course can read an exercise without downloading the code that injects faults.
  */
 
 /** An instant fault happens once. A lasting one has a duration, after which it ends. */
-type Timing = 'instant' | 'lasting'
+type Lifetime = 'instant' | 'lasting'
 
 /** The order is part of the search: it decides which fault a seed chooses. Add new faults at the end. */
-const TIMINGS = {
+const LIFETIMES = {
   NodeCrash: 'lasting',
   NodeDrain: 'lasting',
   PodDeletion: 'instant',
@@ -33,13 +33,13 @@ const TIMINGS = {
   NodeUpgrade: 'instant',
   SpotReclaim: 'lasting',
   NodeIsolation: 'lasting',
-} satisfies Record<string, Timing>
+} satisfies Record<string, Lifetime>
 
 /** The name of a fault, which is the same in Checks, exercises, the library and `kubefold ctl`. See docs/faults.md. */
-export type FaultKind = keyof typeof TIMINGS
+export type FaultKind = keyof typeof LIFETIMES
 
-export const FAULT_KINDS = Object.keys(TIMINGS) as readonly FaultKind[]
+export const FAULT_KINDS = Object.keys(LIFETIMES) as readonly FaultKind[]
 
 export const isFaultKind = (name: unknown): name is FaultKind => FAULT_KINDS.includes(name as FaultKind)
 
-export const hasDuration = (kind: FaultKind): boolean => TIMINGS[kind] === 'lasting'
+export const hasDuration = (kind: FaultKind): boolean => LIFETIMES[kind] === 'lasting'
