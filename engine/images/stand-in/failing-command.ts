@@ -5,7 +5,7 @@
 import { parseScript } from '../../shell/parse.ts'
 import type { Pipeline, Script } from '../../shell/syntax.ts'
 import { baseName } from '../file-tree.ts'
-import { EXIT_ON_ERROR, literalText, scriptCallOf, TRIVIAL_COMMANDS } from './script-call.ts'
+import { EXIT_ON_ERROR, scriptCallOf, TRIVIAL_COMMANDS, wordsOf } from './script-call.ts'
 
 /** Commands after which the rest of a script may not decide its exit code. */
 const DIVERTING_COMMANDS: readonly string[] = ['', 'exec', 'eval', 'source', '.', 'trap', 'kill', 'return', 'command']
@@ -13,7 +13,7 @@ const DIVERTING_COMMANDS: readonly string[] = ['', 'exec', 'eval', 'source', '.'
 /** Empty unless the pipeline is one simple command. */
 function simpleCommandOf({ negated, commands }: Pipeline): readonly string[] {
   const [command] = commands
-  return !negated && commands.length === 1 && command?.kind === 'simple' ? command.words.map(literalText) : []
+  return !negated && commands.length === 1 && command ? wordsOf(command) : []
 }
 
 /** An option that is turned off, or that needs expansion, may be `errexit`. */

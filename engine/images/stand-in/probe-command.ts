@@ -18,7 +18,7 @@ import type { Millis } from '../../std/time.ts'
 import { baseName } from '../file-tree.ts'
 import { isHarmlessFilter } from './harmless-filter.ts'
 import { followRedirections, STANDARD_OUTPUT, WRITABLE_AT_START, type Writable } from './redirections.ts'
-import { EXIT_ON_ERROR, literalText, scriptCallOf, TRIVIAL_COMMANDS } from './script-call.ts'
+import { EXIT_ON_ERROR, scriptCallOf, TRIVIAL_COMMANDS, wordsOf } from './script-call.ts'
 
 /**
  * The paths that lead to one point of a script, by the exit status of their latest command. Each number is the least time that such a path
@@ -69,7 +69,7 @@ const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', '
 
 /**
  * A POSIX shell exits if a redirection of one of these fails, even if `|| true` follows. The standard's other special built-ins are in
- * `UNFOLLOWED_COMMANDS`, or belong in a loop.
+ * `UNFOLLOWED_COMMANDS`, except `break` and `continue`. Those belong in a loop, which is not followed either.
  */
 const SPECIAL_BUILTINS: readonly string[] = [
   ':',
@@ -105,9 +105,6 @@ function afterProgram([program = '', ...args]: readonly string[], writable: Writ
 
 const redirectsOf = (node: Node): readonly Redirect[] => ('redirects' in node ? node.redirects : [])
 
-/** Empty for a compound command, such as an `if`. */
-const wordsOf = (node: Node): readonly string[] => (node.kind === 'simple' ? node.words.map(literalText) : [])
-
 function succeedsAsFilter(node: Node, shell: Shell): boolean {
   const { mayFail, writable } = followRedirections(redirectsOf(node), shell.writable)
   return !mayFail && isHarmlessFilter(wordsOf(node), writable)
@@ -118,7 +115,7 @@ function exit(shell: Shell, paths: Paths): Paths {
   return NO_PATH
 }
 
-/** `--posix`, `-o posix` or `-euo posix` */
+/** Matches the options of `bash --posix`, `set -o posix` and `set -euo posix`. */
 const POSIX_OPTION = /(?:-[a-zA-Z]*o |--)posix/
 
 /** An option that needs expansion is '', and may be `-e` or `pipefail`. */
@@ -183,8 +180,11 @@ function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean):
 }
 
 /**
- * A redirection ends with its command, unless that is `exec`. All paths share one `Shell`, and some of them may skip the `exec`. So a
- * descriptor that it closes stays closed, but one that it opens is not relied on.
+ * A redirection ends with its command, so `check 2>&-; echo ok >&2` cannot fail. Those of `exec` last for the rest of the script, if any
+ * path reaches it.
+ *
+ * All paths share one `Shell`, and some may skip the `exec`. So after `check && exec 2>&-`, descriptor 2 counts as closed, but after
+ * `check && exec 3>/dev/null`, descriptor 3 does not count as open.
  */
 function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
   const [program = ''] = wordsOf(node)
@@ -196,7 +196,9 @@ function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolea
   const after = followBody(node, shell, before, isTested)
   const keepsRedirections = program === 'exec' && isReached(before)
   const restored = keepsRedirections ? [] : redirects.map(({ descriptor }) => descriptor)
-  shell.writable = writableBefore.filter((one) => restored.includes(one) || shell.writable.includes(one))
+  const staysWritable = (descriptor: number): boolean =>
+    restored.includes(descriptor) || shell.writable.includes(descriptor)
+  shell.writable = writableBefore.filter(staysWritable)
   return mayFail ? union(after, failing(before)) : after
 }
 

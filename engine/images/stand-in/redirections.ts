@@ -43,7 +43,7 @@ function effectOf({ descriptor, kind, target }: Redirect, writable: Writable): E
 }
 
 export interface Redirected {
-  /** Whether one of the redirections may fail. The command then does not run. */
+  /** Whether one of the redirections may fail. One that makes the command wait forever, as in `cat <>/dev/stdout`, counts too. */
   readonly mayFail: boolean
   /** What the command can write to if it runs. */
   readonly writable: Writable

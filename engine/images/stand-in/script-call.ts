@@ -1,5 +1,5 @@
 /** Reads a command such as `sh -ec "…"` without running it, for `failing-command.ts` and `probe-command.ts`. */
-import type { Word } from '../../shell/syntax.ts'
+import type { Node, Word } from '../../shell/syntax.ts'
 import { baseName } from '../file-tree.ts'
 
 const SHELLS = /^(?:ba|da|a)?sh$/
@@ -12,6 +12,9 @@ export const EXIT_ON_ERROR = /^(?:-[a-zA-Z]*e[a-zA-Z]*|errexit)$/
 /** The text of a word, such as `ok` for `"ok"`. It is '' if the word contains a variable or a substitution, such as `$HOME`. */
 export const literalText = (word: Word): string =>
   word.every((part) => part.kind === 'text') ? word.map(({ text }) => text).join('') : ''
+
+/** The literal text of each word, such as `['echo', '']` for `echo $HOME`. It is empty for a compound command, such as an `if`. */
+export const wordsOf = (node: Node): readonly string[] => (node.kind === 'simple' ? node.words.map(literalText) : [])
 
 interface ScriptCall {
   readonly options: readonly string[]
