@@ -3,7 +3,7 @@
  * Pod with such a probe is ready at once, so the probe must not wait for a stand-in to start.
  *
  * The programs of the image cannot run, so each of them may succeed or fail. A script is therefore followed along all its paths at once.
- * A loop, a `case` or a command such as `eval` is not followed, and counts as a way to fail.
+ * A loop, a `case`, a moved descriptor or a command such as `eval` is not followed, and counts as a way to fail.
  *
  * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}` or `date -d nonsense`. These count as successes.
  *
@@ -17,7 +17,14 @@ import { memoizeByString } from '../../std/cache.ts'
 import type { Millis } from '../../std/time.ts'
 import { baseName } from '../file-tree.ts'
 import { isHarmlessFilter } from './harmless-filter.ts'
-import { followRedirections, STANDARD_OUTPUT, WRITABLE_AT_START, type Writable } from './redirections.ts'
+import {
+  followRedirections,
+  mayMakeInputUnreadable,
+  movesDescriptor,
+  STANDARD_OUTPUT,
+  WRITABLE_AT_START,
+  type Writable,
+} from './redirections.ts'
 import { EXIT_ON_ERROR, scriptCallOf, TRIVIAL_COMMANDS, wordsOf } from './script-call.ts'
 
 /**
@@ -106,8 +113,9 @@ function afterProgram([program = '', ...args]: readonly string[], writable: Writ
 const redirectsOf = (node: Node): readonly Redirect[] => ('redirects' in node ? node.redirects : [])
 
 function succeedsAsFilter(node: Node, shell: Shell): boolean {
-  const { mayFail, writable } = followRedirections(redirectsOf(node), shell.writable)
-  return !mayFail && isHarmlessFilter(wordsOf(node), writable)
+  const redirects = redirectsOf(node)
+  const { mayFail, writable } = followRedirections(redirects, shell.writable)
+  return !mayFail && !redirects.some(mayMakeInputUnreadable) && isHarmlessFilter(wordsOf(node), writable)
 }
 
 function exit(shell: Shell, paths: Paths): Paths {
@@ -115,15 +123,20 @@ function exit(shell: Shell, paths: Paths): Paths {
   return NO_PATH
 }
 
-/** Matches the options of `bash --posix`, `set -o posix` and `set -euo posix`. */
-const POSIX_OPTION = /(?:-[a-zA-Z]*o |--)posix/
+/** Matches the options of `bash --posix`, `set -o posix` and `set -oe posix`. */
+const POSIX_OPTION = /(?:-[a-zA-Z]*o[a-zA-Z]* |--)posix/
 
-/** An option that needs expansion is '', and may be `-e` or `pipefail`. */
+/** An option that needs expansion is '', and may be `-e`, `pipefail` or `posix`. */
 function setOptions(shell: Shell, options: readonly string[]): void {
   shell.exitsOnError ||= options.some((option) => option === '' || EXIT_ON_ERROR.test(option))
   shell.hasPipefail ||= options.some((option) => option === '' || option === 'pipefail')
-  shell.isPosix ||= POSIX_OPTION.test(options.join(' '))
+  shell.isPosix ||= options.includes('') || POSIX_OPTION.test(options.join(' '))
 }
+
+/** True of `command exit 1` and `builtin set -e`, which affect the shell as `exit 1` and `set -e` do. */
+const wrapsShellCommand = ([program = '', ...args]: readonly string[]): boolean =>
+  (program === 'command' || program === 'builtin') &&
+  args.some((arg) => SPECIAL_BUILTINS.includes(arg) || UNFOLLOWED_COMMANDS.includes(arg))
 
 function followSimpleCommand(words: readonly string[], shell: Shell, before: Paths): Paths {
   const [program = '', ...args] = words
@@ -131,7 +144,7 @@ function followSimpleCommand(words: readonly string[], shell: Shell, before: Pat
   if (program === 'exit') return exit(shell, args[0] === '0' ? succeeding(before) : undecided(before))
   if (program === 'exec' && args.length > 0) return exit(shell, afterProgram(args, shell.writable, before))
   if (program === 'exec') return succeeding(before)
-  if (UNFOLLOWED_COMMANDS.includes(program)) return exit(shell, undecided(before))
+  if (UNFOLLOWED_COMMANDS.includes(program) || wrapsShellCommand(words)) return exit(shell, undecided(before))
   if (program === 'set' && isReached(before)) setOptions(shell, args)
   return afterProgram(words, shell.writable, before)
 }
@@ -189,6 +202,7 @@ function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean):
 function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
   const [program = ''] = wordsOf(node)
   const redirects = redirectsOf(node)
+  if (redirects.some(movesDescriptor)) return exit(shell, undecided(before))
   const writableBefore = shell.writable
   const { mayFail, writable } = followRedirections(redirects, writableBefore)
   if (mayFail && shell.isPosix && SPECIAL_BUILTINS.includes(program)) exit(shell, failing(before))

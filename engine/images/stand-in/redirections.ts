@@ -2,8 +2,7 @@
  * Follows the redirections of one command in a probe, for `probe-command.ts`. They can make the command fail in two ways. A redirection may
  * fail itself, as `> /dev/tcp/localhost/80` does if nothing listens. Or it may take away the command's output, as `>&-` does.
  *
- * Left out: a command that reads from a closed input, such as `cat <&-`. It counts as a success. Readable descriptors are not tracked
- * either, so `<&0` counts as a redirection that may fail.
+ * Readable descriptors are not tracked, so `<&0` counts as a redirection that may fail.
  */
 import type { Redirect } from '../../shell/syntax.ts'
 import { literalText } from './script-call.ts'
@@ -23,24 +22,41 @@ export const isWritableFile = (file: string, writable: Writable): boolean =>
   (file === '/dev/stdout' && writable.includes(STANDARD_OUTPUT)) ||
   (file === '/dev/stderr' && writable.includes(STANDARD_ERROR))
 
+const namesDescriptor = ({ kind }: Redirect): boolean => kind === '>&' || kind === '<&'
+
+/** Bash's `3>&1-` copies descriptor 1 and closes it. After a function, for example, it stays closed, although the command has ended. */
+export const movesDescriptor = (redirect: Redirect): boolean =>
+  namesDescriptor(redirect) && /^\d-$/.test(literalText(redirect.target))
+
 /** What one redirection does. */
 interface Effect {
   readonly mayFail: boolean
   readonly leavesDescriptorWritable: boolean
 }
 
-function effectOf({ descriptor, kind, target }: Redirect, writable: Writable): Effect {
+/** A target that is not known to be writable may refuse to open, or it may open and then refuse a write, as `/dev/full` does. */
+const ofOutput = (isWritable: boolean): Effect => ({ mayFail: !isWritable, leavesDescriptorWritable: isWritable })
+
+function effectOf(redirect: Redirect, writable: Writable): Effect {
+  const { descriptor, kind, target } = redirect
   const name = literalText(target)
   const isHereDocument = kind === '<<' || kind === '<<<'
-  const namesDescriptor = kind === '>&' || kind === '<&'
-  if (isHereDocument || (namesDescriptor && name === '-')) return { mayFail: false, leavesDescriptorWritable: false }
-  if (namesDescriptor && /^\d$/.test(name))
-    return { mayFail: !writable.includes(Number(name)), leavesDescriptorWritable: true }
+  const closes = namesDescriptor(redirect) && name === '-'
+  if (isHereDocument || closes) return { mayFail: false, leavesDescriptorWritable: false }
+  if (namesDescriptor(redirect)) {
+    if (/^\d$/.test(name)) return ofOutput(writable.includes(Number(name)))
+    // Bash accepts a file in `>&/dev/null`, but not in `2>&/dev/null` or `<&/dev/null`.
+    return ofOutput(kind === '>&' && descriptor === STANDARD_OUTPUT && isWritableFile(name, writable))
+  }
   // `<>` opens a file in both directions. As standard input, it is read, so `cat <>/dev/stdout` never ends.
   const isRead = kind === '<' || (kind === '<>' && descriptor === STANDARD_INPUT)
   if (isRead) return { mayFail: name !== '/dev/null', leavesDescriptorWritable: false }
-  return { mayFail: !isWritableFile(name, writable), leavesDescriptorWritable: true }
+  return ofOutput(isWritableFile(name, writable))
 }
+
+/** True of `<&-`, `<&1` and `0>/dev/null`. They succeed, but a command that then reads its standard input fails. */
+export const mayMakeInputUnreadable = (redirect: Redirect): boolean =>
+  redirect.descriptor === STANDARD_INPUT && (namesDescriptor(redirect) || redirect.kind.startsWith('>'))
 
 export interface Redirected {
   /** Whether one of the redirections may fail. One that makes the command wait forever, as in `cat <>/dev/stdout`, counts too. */
