@@ -159,8 +159,12 @@ function segmentsOf(path: string): string[] {
   return parts
 }
 
+/** Most paths are already normal: each segment follows one slash, and none starts with a dot. */
+const NORMAL_PATH = /^(?:\/[^/.][^/]*)+$/
+
 /** `/a/./b/../c/` → `/a/c`; the root is ''. */
 export function normalizePath(path: string): string {
+  if (NORMAL_PATH.test(path)) return path
   const parts = segmentsOf(path)
   return parts.length === 0 ? '' : `/${parts.join('/')}`
 }

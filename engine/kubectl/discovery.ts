@@ -6,17 +6,16 @@
  * Left out: the cache's TTL. The cache is refreshed when a lookup misses.
  */
 
-import { memoizeByString } from '../std/cache.ts'
+import { memoize, memoizeByString } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import { parsePlainJson } from '../std/json.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import { klogLine, type LogLevel } from '../std/klog.ts'
 import { isKubectlError, type KubectlError, kubectlError, serverError } from './errors.ts'
-import { connectionOf } from './kubeconfig.ts'
 import { baseDirectory } from './paths.ts'
 import { KUBECTL_PID } from './request-log.ts'
-import { type Session, send, statusOf, timeoutQuery, warn, writeStderr } from './session.ts'
+import { connectionOfSession, type Session, send, statusOf, timeoutQuery, warn, writeStderr } from './session.ts'
 
 /** A resource as the API serves it. */
 export type Resource = {
@@ -110,7 +109,7 @@ function fetchResources(session: Session): readonly Resource[] | KubectlError {
 }
 
 function writeCache(session: Session, resources: readonly Resource[]): void {
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   if (isKubectlError(connection)) return
   const path = cachePath(session, connection.server)
   session.client.files.makeDirectory(baseDirectory(path))
@@ -126,7 +125,7 @@ const parseCacheFile = memoizeByString((text): readonly Resource[] => {
 
 function readCache(session: Session): readonly Resource[] | undefined {
   if (session.state.resources) return session.state.resources
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   if (isKubectlError(connection)) return undefined
   const text = session.client.files.read(cachePath(session, connection.server))
   if (typeof text !== 'string') return undefined
@@ -168,14 +167,14 @@ export function splitGroupVersion(apiVersion: string): { readonly group: string;
 }
 
 /** Keeps only the preferred version of each resource, which the server lists first. */
-export function preferredOnly(resources: readonly Resource[]): readonly Resource[] {
+export const preferredOnly = memoize((resources: readonly Resource[]): readonly Resource[] => {
   const seen = new Map<string, Resource>()
   for (const resource of resources) {
     const key = `${resource.group}/${resource.plural}`
     if (!seen.has(key)) seen.set(key, resource)
   }
   return [...seen.values()]
-}
+})
 
 /** Only short names are case-sensitive. */
 const isNamed = ({ plural, singular, kind, shortNames }: Resource, name: string): boolean =>

@@ -14,7 +14,6 @@ import { lazyPart } from '../std/part.ts'
 import { expandCategory, pathOf, type Resource, resourceFor, resourceForKind } from './discovery.ts'
 import { isKubectlError, isNotFound, type KubectlError, kubectlError, messageOf, withContext } from './errors.ts'
 import type { Flags, FlagValues } from './flags.ts'
-import { connectionOf } from './kubeconfig.ts'
 import {
   type DocumentValidator,
   type Manifest,
@@ -24,7 +23,7 @@ import {
   validateTypeMeta,
 } from './manifests.ts'
 import { withPlantedMistake } from './planted-mistake.ts'
-import { type RestRequest, requestObject, type Session } from './session.ts'
+import { connectionOfSession, type RestRequest, requestObject, type Session } from './session.ts'
 
 const kustomize = lazyPart<typeof import('./kustomize/build.ts')>('extras')
 
@@ -201,7 +200,7 @@ function planListings(session: Session, options: TargetOptions, parsedArgs: Reso
   if (parsedArgs.pairs.length > 0)
     return kubectlError('selectors and the all flag cannot be used when passing resource/name arguments')
   if (parsedArgs.types.length === 0) return kubectlError('at least one resource must be specified to use a selector')
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   const listings: ListRequest[] = []
   for (const type of parsedArgs.types) {
     const resource = resourceFor(session, type)
@@ -228,7 +227,7 @@ function planNamed(session: Session, options: TargetOptions, parsedArgs: Resourc
     }
     return kubectlError('resource(s) were provided, but no name was specified')
   }
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   const targets: Target[] = []
   for (const [type, name] of pairs) {
     const resource = resourceFor(session, type)
@@ -335,7 +334,7 @@ function mapManifest(session: Session, { object, source }: Manifest): Target | K
     return kubectlError(
       `resource mapping not found for name: ${goQuote(name)} namespace: ${goQuote(named)} from ${goQuote(source)}: no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}\nensure CRDs are installed first`,
     )
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   if (isKubectlError(connection)) return connection
   if (!resource.namespaced) return { resource, name, namespace: '', source, object }
   if (named && session.flags.isSet('namespace') && named !== connection.namespace)
@@ -524,7 +523,7 @@ export function visitObjects(
 
 /** The effective namespace of the command. */
 export function namespaceOf(session: Session): string {
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   return isKubectlError(connection) ? session.flags.text('namespace') || 'default' : connection.namespace
 }
 

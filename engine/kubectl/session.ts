@@ -4,6 +4,7 @@
  */
 
 import { isFailure, type Status } from '../api/status.ts'
+import { memoize } from '../std/cache.ts'
 import { formatDuration, parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
 import { stringifyJson, unpackInteger } from '../std/int64.ts'
@@ -46,6 +47,9 @@ export interface Session {
   /** The User-Agent of a program other than kubectl. */
   readonly agent?: string
 }
+
+/** Like the real kubectl, a command reads its kubeconfig once, and not again for each request. */
+export const connectionOfSession = memoize(({ client, flags }: Session) => connectionOf(client, flags))
 
 export const emptyOutput = (): Session['output'] => ({ out: '', err: '', warned: [] })
 
@@ -128,7 +132,7 @@ function validateServerVersion(session: Session): KubectlError | undefined {
 export function send(session: Session, options: RestRequest): HttpResponse | KubectlError {
   const versionError = validateServerVersion(session)
   if (versionError) return versionError
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   if (isKubectlError(connection)) return connection
   const request: HttpRequest = {
     method: options.method,

@@ -11,9 +11,8 @@ import { getOwn } from '../../../std/own.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { isKubectlError, type KubectlError, kubectlError, messageOf, usageError } from '../../errors.ts'
 import type { Flags, FlagValues } from '../../flags.ts'
-import { connectionOf } from '../../kubeconfig.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { ACCEPT_TYPED, requestObject, type Session } from '../../session.ts'
+import { ACCEPT_TYPED, connectionOfSession, requestObject, type Session } from '../../session.ts'
 import { withLastApplied } from '../apply/configuration.ts'
 
 export const VALIDATE_FLAG: Flags = {
@@ -137,7 +136,7 @@ function run(invocation: Invocation, generator: Generator): CommandResult {
   if (name === '' && !generator.allowsEmptyName) return kubectlError('name must be specified')
   const generated = generator.object(invocation, name, dryRun)
   if (isKubectlError(generated)) return generated
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   const namespace = isKubectlError(connection) ? 'default' : connection.namespace
   const named = withNamespace(generated, generator.namespaced && flags.isSet('namespace') ? namespace : undefined)
   const typed = typedObject({ apiVersion: generator.apiVersion, kind: generator.kind, ...named })
