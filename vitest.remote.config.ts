@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config'
 import { NODE_COMPILE_CACHE } from './tests/helpers/compile-cache.ts'
+import { V8_FLAGS } from './tests/helpers/v8-flags.ts'
 
 export default defineConfig({
   test: {
@@ -8,6 +9,9 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     maxWorkers: 2,
+    // The compile cache is valid only for the flags with which it was written, which are those of the earlier stages.
+    execArgv: V8_FLAGS,
+    setupFiles: ['./tests/helpers/keep-v8-flags.ts'],
     // Importing the engine once for each worker, without Vite, takes a fraction of the time.
     isolate: false,
     experimental: { viteModuleRunner: false, nodeLoader: false },

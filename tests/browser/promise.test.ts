@@ -95,7 +95,7 @@ test('the first promise is played on a phone in Chinese, without CEL or guards',
 
 test('a promise is broken, a repair that never starts is played, and then the same attack fails', async () => {
   const { task, mistakes } = readPromiseFolder(HOME_PROMISE)
-  const { page, complaints, game, press, shows, overflow } = await openPromise('/pods/probes/', LAPTOP)
+  const { page, complaints, game, press, shows, overflow } = await openPromise('/pods/probes/', { ...LAPTOP, cores: 2 })
   const testRepair = async (repair: Files) => {
     await press('Repair it')
     await game.locator('.cm-content').fill(repair['web.yaml'])

@@ -40,7 +40,7 @@ export function sharedTab(options: PageOptions = {}): Visit {
     serving = await serveBuiltSite()
     // Chromium caches compiled code only in a profile on disk. With an empty path, Playwright makes a temporary one.
     const context = await chromium.launchPersistentContext('', { ...launchOptions(), ...contextOptions(options) })
-    await prepareContext(context)
+    await prepareContext(context, options)
     page = context.pages()[0]!
     complaints = collectErrors(page, serving.address)
     return () => Promise.all([context.close(), serving.close()])

@@ -12,6 +12,7 @@ import {
   type Page,
 } from 'playwright-core'
 import { type Serving, serveSite } from '../../cli/course/site-server.ts'
+import { CPU_SAVING_ARGS, limitCores } from './saving-cpu.ts'
 
 export const SITE = fileURLToPath(new URL('../../dist/site', import.meta.url))
 export const SCREENSHOT_DIR = fileURLToPath(new URL('shots', import.meta.url))
@@ -37,6 +38,7 @@ const ARGS = [
   // Fewer processes exchange fewer messages for each frame and each request.
   '--in-process-gpu',
   '--enable-features=NetworkServiceInProcess2',
+  ...CPU_SAVING_ARGS,
 ]
 
 export interface OpenedPage {
@@ -51,6 +53,8 @@ export interface PageOptions {
   readonly height?: number
   readonly theme?: 'light' | 'dark'
   readonly locale?: string
+  /** How many cores the page sees in a test. The default is 1, so a test of a search in several workers asks for more. */
+  readonly cores?: number
 }
 
 export interface Site {
@@ -97,16 +101,17 @@ function stopCursorBlinking(): void {
   document.adoptedStyleSheets.push(sheet)
 }
 
-export async function prepareContext(context: BrowserContext): Promise<void> {
+export async function prepareContext(context: BrowserContext, { cores = 1 }: PageOptions): Promise<void> {
   context.setDefaultTimeout(TIMEOUT_MS)
   await context.addInitScript(stopCursorBlinking)
+  await limitCores(context, cores)
 }
 
 export const urlOf = ({ address }: Serving, path: string): string => new URL(path.replace(/^\//, ''), address).href
 
 async function open(browser: Browser, serving: Serving, path: string, options: PageOptions): Promise<OpenedPage> {
   const context = await browser.newContext(contextOptions(options))
-  await prepareContext(context)
+  await prepareContext(context, options)
   const page = await context.newPage()
   const errors = collectErrors(page, serving.address)
   await page.goto(urlOf(serving, path))
@@ -300,7 +305,7 @@ const finishTransitions = (page: Page): Promise<void> =>
 
 /** Runs axe-core on the page at rest, and returns the serious and critical accessibility violations. */
 export async function seriousViolations(page: Page): Promise<readonly string[]> {
-  await page.evaluate(AXE)
+  if (await page.evaluate(() => !('axe' in globalThis))) await page.evaluate(AXE)
   await finishTransitions(page)
   // Every rule runs. Without `resultTypes`, axe also builds a selector for each element that passes.
   const { violations } = await page.evaluate(() =>
