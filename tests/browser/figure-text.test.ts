@@ -54,6 +54,12 @@ test.each([
   ['<p style="width: 30px; contain: paint">unreadable</p>', ['"unreadable" (.sample) is cut off']],
   ['<p>one</p><p style="margin-top: -1lh">two</p>', ['"one" (.sample) overlaps "two" (.sample)']],
   ['<p style="margin-left: 190px">outside</p>', ['"outside" (.sample) leaves its box']],
+  ['<p style="width: 6ch; font: 12px monospace; overflow: hidden; text-overflow: ellipsis">six666</p>', []],
+  [
+    '<p style="width: calc(6ch - 0.5px); font: 12px monospace; overflow: hidden; text-overflow: ellipsis">six666</p>',
+    ['"six666" (.sample) is cut off'],
+  ],
+  ['<p style="width: 1px; height: 1px; overflow: hidden"><b>for screen readers</b></p>', []],
   ['<p style="width: 30px; overflow: auto">scrollable</p>', []],
   ['<p style="line-height: 1">one<br>two</p>', []],
 ])('the faults of %s are %j', async (html, expected) => {

@@ -22,5 +22,8 @@ export async function faultsOfShots(shots: readonly Shot[]): Promise<readonly (r
   await new Promise((resolve) => setTimeout(resolve))
   for (const animation of document.getAnimations())
     if (animation.effect!.getComputedTiming().endTime !== Infinity) animation.finish()
-  return [...document.querySelectorAll('.live')].map(textFaults)
+  const faults = [...document.querySelectorAll('.live')].map(textFaults)
+  // Only a screenshot of faults needs the figures. Otherwise the browser would go on to paint and animate them.
+  if (faults.flat().length === 0) draw([])
+  return faults
 }

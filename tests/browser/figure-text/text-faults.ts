@@ -7,6 +7,19 @@ interface Edges {
   readonly bottom: number
 }
 
+/** What the tests of words need to know about an element. It is measured once, because most elements have many words inside. */
+interface Container {
+  readonly element: Element
+  readonly box: DOMRect
+  /** False if its bounds do not limit its text, as those of an inline element do not. */
+  readonly hasOwnBounds: boolean
+  readonly overflowX: string
+  readonly overflowY: string
+  /** Text that passes this position is replaced by an ellipsis. */
+  readonly ellipsisAt: number
+  readonly isForScreenReaders: boolean
+}
+
 /** A word, or the part of it that stands on one line. */
 interface Word {
   readonly node: Text
@@ -22,14 +35,46 @@ const INK_SHARE = 0.62
 /** Such as `web-79dcdfdbc8-55dzf` or `web…55dzf`. */
 const GENERATED_NAME = /[-…][a-z\d]{5}$/
 
-function ancestorsOf(node: Node, root: Element): readonly Element[] {
-  const parent = node.parentElement!
-  return parent === root ? [root] : [parent, ...ancestorsOf(parent, root)]
+/** `contain` can clip like `overflow`, whose computed value does not show that. */
+function overflowOf({ overflowX, overflowY, contain }: CSSStyleDeclaration): readonly [across: string, down: string] {
+  return /paint|content|strict/.test(contain) && overflowX === 'visible' ? ['clip', 'clip'] : [overflowX, overflowY]
 }
 
-function isForScreenReaders(element: Element): boolean {
-  const { width, height } = element.getBoundingClientRect()
-  return width <= 1 && height <= 1 && getComputedStyle(element).overflow !== 'visible'
+/** An ellipsis replaces several letters as soon as the text is wider than its room by any amount. */
+function ellipsisPosition(box: DOMRect, style: CSSStyleDeclaration): number {
+  if (style.textOverflow !== 'ellipsis' || style.overflowX === 'visible') return Number.POSITIVE_INFINITY
+  return box.right - Number.parseFloat(style.paddingRight) - Number.parseFloat(style.borderRightWidth) + 0.1
+}
+
+function hasOwnBounds(element: Element, { display }: CSSStyleDeclaration): boolean {
+  if (display === 'contents' || (display === 'inline' && element instanceof HTMLElement)) return false
+  // An inner `svg` has the bounds of its content.
+  return !(element instanceof SVGElement && element.ownerSVGElement && !element.matches('foreignObject'))
+}
+
+function measure(element: Element): Container {
+  const style = getComputedStyle(element)
+  const box = element.getBoundingClientRect()
+  const [overflowX, overflowY] = overflowOf(style)
+  return {
+    element,
+    box,
+    hasOwnBounds: hasOwnBounds(element, style),
+    overflowX,
+    overflowY,
+    ellipsisAt: ellipsisPosition(box, style),
+    isForScreenReaders: box.width <= 1 && box.height <= 1 && style.overflow !== 'visible',
+  }
+}
+
+/** Returns a function that lists the elements around a node, from its parent to `root`. */
+function containersWithin(root: Element): (node: Node) => readonly Container[] {
+  const known = new Map<Element, readonly Container[]>()
+  return function containersOf(node: Node): readonly Container[] {
+    const parent = node.parentElement!
+    if (!known.has(parent)) known.set(parent, [measure(parent), ...(parent === root ? [] : containersOf(parent))])
+    return known.get(parent)!
+  }
 }
 
 function visibleTexts(root: Element): readonly Text[] {
@@ -39,8 +84,7 @@ function visibleTexts(root: Element): readonly Text[] {
   return texts.filter(
     (node) =>
       node.data.trim() !== '' &&
-      node.parentElement!.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
-      !ancestorsOf(node, root).some(isForScreenReaders),
+      node.parentElement!.checkVisibility({ visibilityProperty: true, opacityProperty: true }),
   )
 }
 
@@ -67,32 +111,14 @@ const exceedsDown = (inner: Edges, outer: Edges): boolean =>
 const isStartOfGeneratedName = (element: Element): boolean =>
   element.matches('.is-split > :first-child') && GENERATED_NAME.test(element.parentElement!.textContent)
 
-/** An ellipsis replaces several letters as soon as the text is wider than its room by any amount. */
-function hasEllipsis(element: Element, { edges }: Word): boolean {
-  const { textOverflow, overflowX, paddingRight, borderRightWidth } = getComputedStyle(element)
-  const inset = Number.parseFloat(paddingRight) + Number.parseFloat(borderRightWidth)
-  const end = element.getBoundingClientRect().right - inset
-  return textOverflow === 'ellipsis' && overflowX !== 'visible' && edges.right > end + 0.1
-}
-
-/** `contain` can clip like `overflow`, whose computed value does not show that. */
-function overflowOf({ overflowX, overflowY, contain }: CSSStyleDeclaration): readonly [across: string, down: string] {
-  return /paint|content|strict/.test(contain) && overflowX === 'visible' ? ['clip', 'clip'] : [overflowX, overflowY]
-}
-
 /** What keeps a word from being read, and the word itself if it can be seen. */
-function examine(word: Word, root: Element): { readonly fault?: string; readonly shown?: Word } {
+function examine(word: Word, containers: readonly Container[]): { readonly fault?: string; readonly shown?: Word } {
   const { edges } = word
-  for (const element of ancestorsOf(word.node, root)) {
-    const style = getComputedStyle(element)
-    const { display } = style
-    const [overflowX, overflowY] = overflowOf(style)
-    if (display === 'contents' || (display === 'inline' && element instanceof HTMLElement)) continue
-    // An inner `svg` has the bounds of its content.
-    if (element instanceof SVGElement && element.ownerSVGElement && !element.matches('foreignObject')) continue
-    const box = element.getBoundingClientRect()
+  const root = containers.at(-1)!.element
+  for (const { element, box, hasOwnBounds, overflowX, overflowY, ellipsisAt } of containers) {
+    if (!hasOwnBounds) continue
     const hidden = [
-      ...(exceedsAcross(edges, box) || hasEllipsis(element, word) ? [overflowX] : []),
+      ...(exceedsAcross(edges, box) || edges.right > ellipsisAt ? [overflowX] : []),
       ...(exceedsDown(edges, box) ? [overflowY] : []),
     ]
     if (hidden.length === 0) continue
@@ -116,8 +142,10 @@ function nameOf({ node }: Word): string {
 export function textFaults(root: Element): readonly string[] {
   const faults = new Set<string>()
   const seen: Word[] = []
-  for (const word of visibleTexts(root).flatMap(wordsOf)) {
-    const { fault, shown } = examine(word, root)
+  const containersOf = containersWithin(root)
+  const texts = visibleTexts(root).filter((node) => !containersOf(node).some((one) => one.isForScreenReaders))
+  for (const word of texts.flatMap(wordsOf)) {
+    const { fault, shown } = examine(word, containersOf(word.node))
     if (fault) faults.add(`${nameOf(word)} ${fault}`)
     if (!shown) continue
     for (const other of seen)
