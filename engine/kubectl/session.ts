@@ -48,7 +48,7 @@ export interface Session {
   readonly agent?: string
 }
 
-/** Like the real kubectl, a command reads its kubeconfig once, and not again for each request. */
+/** The requests of one session share a connection. A command that is resumed later has a new session, and reads its kubeconfig again. */
 export const connectionOfSession = memoize(({ client, flags }: Session) => connectionOf(client, flags))
 
 export const emptyOutput = (): Session['output'] => ({ out: '', err: '', warned: [] })
