@@ -6,6 +6,7 @@
  * A loop, a `case`, a moved descriptor or a command such as `eval` is not followed, and counts as a way to fail.
  *
  * Left out: rare failures of commands that almost always succeed, such as `echo ${UNSET:?}` or `date -d nonsense`. These count as successes.
+ * A command whose name the shell expands, such as `$CHECK`, is assumed to be a program, and not a built-in such as `exit`.
  *
  * The image's `sh` is assumed to accept bash's syntax. Dash does not: there, `check >&/dev/null || true` always fails, and
  * `check &>/dev/null` always succeeds, because it runs `check` in the background.
@@ -18,9 +19,10 @@ import type { Millis } from '../../std/time.ts'
 import { baseName } from '../file-tree.ts'
 import { isHarmlessFilter } from './harmless-filter.ts'
 import {
+  descriptorsChangedBy,
   followRedirections,
   mayMakeInputUnreadable,
-  movesDescriptor,
+  mayMoveDescriptor,
   STANDARD_OUTPUT,
   WRITABLE_AT_START,
   type Writable,
@@ -72,7 +74,7 @@ interface Shell {
 const HARMLESS_COMMANDS: readonly string[] = ['ls', 'pwd', 'id', 'whoami', 'hostname', 'uname', 'env', 'ps']
 
 /** These may end the shell, or change how it ends. */
-const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', 'kill', 'return']
+const UNFOLLOWED_COMMANDS: readonly string[] = ['eval', 'source', '.', 'trap', 'shopt', 'kill', 'return']
 
 /**
  * A POSIX shell exits if a redirection of one of these fails, even if `|| true` follows. The standard's other special built-ins are in
@@ -133,10 +135,12 @@ function setOptions(shell: Shell, options: readonly string[]): void {
   shell.isPosix ||= options.includes('') || POSIX_OPTION.test(options.join(' '))
 }
 
-/** True of `command exit 1` and `builtin set -e`, which affect the shell as `exit 1` and `set -e` do. */
-const wrapsShellCommand = ([program = '', ...args]: readonly string[]): boolean =>
-  (program === 'command' || program === 'builtin') &&
-  args.some((arg) => SPECIAL_BUILTINS.includes(arg) || UNFOLLOWED_COMMANDS.includes(arg))
+/** True of `command exit 1` and `builtin set -e`, which affect the shell as `exit 1` and `set -e` do. `command -v kill` runs nothing. */
+function wrapsShellCommand([program = '', ...args]: readonly string[]): boolean {
+  if (program !== 'command' && program !== 'builtin') return false
+  if (args[0] === '-v' || args[0] === '-V') return false
+  return args.some((arg) => SPECIAL_BUILTINS.includes(arg) || UNFOLLOWED_COMMANDS.includes(arg))
+}
 
 function followSimpleCommand(words: readonly string[], shell: Shell, before: Paths): Paths {
   const [program = '', ...args] = words
@@ -202,14 +206,14 @@ function followBody(node: Node, shell: Shell, before: Paths, isTested: boolean):
 function followCommand(node: Node, shell: Shell, before: Paths, isTested: boolean): Paths {
   const [program = ''] = wordsOf(node)
   const redirects = redirectsOf(node)
-  if (redirects.some(movesDescriptor)) return exit(shell, undecided(before))
+  if (redirects.some(mayMoveDescriptor)) return exit(shell, undecided(before))
   const writableBefore = shell.writable
   const { mayFail, writable } = followRedirections(redirects, writableBefore)
   if (mayFail && shell.isPosix && SPECIAL_BUILTINS.includes(program)) exit(shell, failing(before))
   shell.writable = writable
   const after = followBody(node, shell, before, isTested)
   const keepsRedirections = program === 'exec' && isReached(before)
-  const restored = keepsRedirections ? [] : redirects.map(({ descriptor }) => descriptor)
+  const restored = keepsRedirections ? [] : redirects.flatMap(descriptorsChangedBy)
   const staysWritable = (descriptor: number): boolean =>
     restored.includes(descriptor) || shell.writable.includes(descriptor)
   shell.writable = writableBefore.filter(staysWritable)

@@ -24,9 +24,19 @@ export const isWritableFile = (file: string, writable: Writable): boolean =>
 
 const namesDescriptor = ({ kind }: Redirect): boolean => kind === '>&' || kind === '<&'
 
-/** Bash's `3>&1-` copies descriptor 1 and closes it. After a function, for example, it stays closed, although the command has ended. */
-export const movesDescriptor = (redirect: Redirect): boolean =>
-  namesDescriptor(redirect) && /^\d-$/.test(literalText(redirect.target))
+/**
+ * Bash's `3>&1-` copies descriptor 1 to 3, and closes 1. If the command is a shell function, descriptor 1 stays closed afterwards. A target
+ * that the shell expands, as in `3>&$TARGET`, may be such a move too.
+ */
+export const mayMoveDescriptor = (redirect: Redirect): boolean =>
+  namesDescriptor(redirect) && /^(?:\d+-)?$/.test(literalText(redirect.target))
+
+/** Bash accepts a file in `>&/dev/null`, and sends both outputs there. It refuses `2>&/dev/null` and `<&/dev/null`. */
+const sendsBothOutputs = ({ descriptor, kind, target }: Redirect): boolean =>
+  kind === '>&' && descriptor === STANDARD_OUTPUT && !/^(?:\d+|-)$/.test(literalText(target))
+
+export const descriptorsChangedBy = (redirect: Redirect): readonly number[] =>
+  sendsBothOutputs(redirect) ? [STANDARD_OUTPUT, STANDARD_ERROR] : [redirect.descriptor]
 
 /** What one redirection does. */
 interface Effect {
@@ -43,11 +53,8 @@ function effectOf(redirect: Redirect, writable: Writable): Effect {
   const isHereDocument = kind === '<<' || kind === '<<<'
   const closes = namesDescriptor(redirect) && name === '-'
   if (isHereDocument || closes) return { mayFail: false, leavesDescriptorWritable: false }
-  if (namesDescriptor(redirect)) {
-    if (/^\d$/.test(name)) return ofOutput(writable.includes(Number(name)))
-    // Bash accepts a file in `>&/dev/null`, but not in `2>&/dev/null` or `<&/dev/null`.
-    return ofOutput(kind === '>&' && descriptor === STANDARD_OUTPUT && isWritableFile(name, writable))
-  }
+  if (namesDescriptor(redirect) && !sendsBothOutputs(redirect))
+    return ofOutput(writable.some((open) => String(open) === name))
   // `<>` opens a file in both directions. As standard input, it is read, so `cat <>/dev/stdout` never ends.
   const isRead = kind === '<' || (kind === '<>' && descriptor === STANDARD_INPUT)
   if (isRead) return { mayFail: name !== '/dev/null', leavesDescriptorWritable: false }
@@ -71,8 +78,9 @@ export function followRedirections(redirects: readonly Redirect[], before: Writa
   let mayFail = false
   for (const redirect of redirects) {
     const effect = effectOf(redirect, writable)
-    const others = writable.filter((descriptor) => descriptor !== redirect.descriptor)
-    writable = effect.leavesDescriptorWritable ? [...others, redirect.descriptor] : others
+    const changed = descriptorsChangedBy(redirect)
+    const others = writable.filter((descriptor) => !changed.includes(descriptor))
+    writable = effect.leavesDescriptorWritable ? [...others, ...changed] : others
     mayFail ||= effect.mayFail
   }
   return { mayFail, writable }
