@@ -5,8 +5,7 @@
 import type { Progress } from '../kubectl/command.ts'
 import { isKubectlError, isNotFound, type KubectlError, messageOf } from '../kubectl/errors.ts'
 import type { Flags, FlagValues } from '../kubectl/flags.ts'
-import { connectionOf } from '../kubectl/kubeconfig.ts'
-import { type RestRequest, requestObject, type Session, writeStderr } from '../kubectl/session.ts'
+import { connectionOfSession, type RestRequest, requestObject, type Session, writeStderr } from '../kubectl/session.ts'
 import { fail, type TemplateError } from '../lang/go-template/errors.ts'
 import { goQuote } from '../std/go-text.ts'
 import type { JsonObject } from '../std/json-value.ts'
@@ -66,7 +65,7 @@ export function requestOrUndefined(ctx: HelmContext, request: RestRequest): Json
 }
 
 export function namespaceOf({ session, flags }: HelmContext): string {
-  const connection = connectionOf(session.client, session.flags)
+  const connection = connectionOfSession(session)
   return isKubectlError(connection) ? fail(messageOf(connection)) : flags.text('namespace') || connection.namespace
 }
 

@@ -6,6 +6,7 @@
  *
  * Left out: hard links, access times, quotas.
  */
+import { optimizationsEnabled } from '../std/cache.ts'
 import { isBelow, isWithin } from '../std/paths.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
@@ -159,12 +160,12 @@ function segmentsOf(path: string): string[] {
   return parts
 }
 
-/** Most paths are already normal: each segment follows one slash, and none starts with a dot. */
+/** Matches most normal paths: those in which each segment follows one slash, and none starts with a dot. */
 const NORMAL_PATH = /^(?:\/[^/.][^/]*)+$/
 
 /** `/a/./b/../c/` → `/a/c`; the root is ''. */
 export function normalizePath(path: string): string {
-  if (NORMAL_PATH.test(path)) return path
+  if (optimizationsEnabled() && NORMAL_PATH.test(path)) return path
   const parts = segmentsOf(path)
   return parts.length === 0 ? '' : `/${parts.join('/')}`
 }

@@ -48,7 +48,10 @@ export interface Session {
   readonly agent?: string
 }
 
-/** The requests of one session share a connection. A command that is resumed later has a new session, and reads its kubeconfig again. */
+/**
+ * A session lasts for one instant, in which no other program can change the kubeconfig, so its requests share a connection. A command that
+ * is resumed later has a new session, and reads the kubeconfig again.
+ */
 export const connectionOfSession = memoize(({ client, flags }: Session) => connectionOf(client, flags))
 
 export const emptyOutput = (): Session['output'] => ({ out: '', err: '', warned: [] })
