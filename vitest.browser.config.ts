@@ -10,7 +10,7 @@ export default defineConfig({
     hookTimeout: 120_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: 2,
-    // The compile cache is valid only for the flags with which it was written, which are those of the earlier stages.
+    // The compile cache is valid only for the flags with which it was written, so these are the flags of vitest.config.ts.
     execArgv: V8_FLAGS,
     // Importing Playwright and the engine once for each worker, without Vite, takes a fraction of the time.
     isolate: false,

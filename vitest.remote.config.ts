@@ -9,7 +9,7 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     maxWorkers: 2,
-    // The compile cache is valid only for the flags with which it was written, which are those of the earlier stages.
+    // The compile cache is valid only for the flags with which it was written, so these are the flags of vitest.config.ts.
     execArgv: V8_FLAGS,
     setupFiles: ['./tests/helpers/keep-v8-flags.ts'],
     // Importing the engine once for each worker, without Vite, takes a fraction of the time.

@@ -82,7 +82,7 @@ test('files of format 1 open', async () => {
 })
 
 test("Ctrl-C and Stop end the terminal's search, and a reload shows a finished one without repeating it", async () => {
-  const { page, complaints } = await site.open('/playground/')
+  const { page, complaints } = await site.open('/playground/', { cores: 2 })
   await waitForPrompt(page)
   const check = (condition) =>
     `{apiVersion: kubefold/v1, kind: Check, metadata: {name: a}, spec: {manifests: [w.yaml], faults: {kinds: [NodeCrash, PodDeletion]}, expect: [{${condition}}]}}`

@@ -1,23 +1,24 @@
 /**
- * Settings with which the browser tests use less CPU time. The tests keep every core busy, so work on another thread costs as much as any
- * other. Benchmarks and the scripts for pictures use site.ts too. They get none of these settings, and see the browser as a user has it.
+ * Settings with which the browser tests use less CPU time. The tests keep every core busy, so work on a background thread takes time from
+ * the test. Benchmarks and the scripts for pictures use site.ts too. They get none of these settings, and see the browser as a user has it.
  */
 import type { BrowserContext } from 'playwright-core'
 
 const isTest = process.env.VITEST !== undefined
 
-/** They affect only the speed. tests/helpers/v8-flags.ts has those of Node, whose processes live much longer. */
+/** They affect only the speed. Node's processes live much longer than a page, and have other flags in tests/helpers/v8-flags.ts. */
 const V8_FLAGS = [
   // A page lives for seconds, so most of its code does not repay an optimizing compiler.
   '--invocation-count-for-maglev=2500',
   '--no-turbofan',
-  '--no-flush-bytecode',
   // A simulation makes many short-lived objects.
   '--min-semi-space-size=32',
   '--max-semi-space-size=32',
+  // A page is closed before it needs its memory back, and the collector has no spare core.
   '--initial-old-space-size=256',
-  '--single-threaded-gc',
   '--no-memory-reducer',
+  '--no-flush-bytecode',
+  '--single-threaded-gc',
   // cli/process/tune-v8.ts explains these.
   '--no-allocation-site-pretenuring',
   '--max-valid-polymorphic-map-count=24',

@@ -23,7 +23,7 @@ export async function faultsOfShots(shots: readonly Shot[]): Promise<readonly (r
   for (const animation of document.getAnimations())
     if (animation.effect!.getComputedTiming().endTime !== Infinity) animation.finish()
   const faults = [...document.querySelectorAll('.live')].map(textFaults)
-  // Only a screenshot of faults needs the figures. Otherwise the browser would go on to paint and animate them.
+  // Without faults, no screenshot is taken, so the figures are removed before the browser paints them.
   if (faults.flat().length === 0) draw([])
   return faults
 }

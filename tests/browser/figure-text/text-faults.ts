@@ -7,11 +7,11 @@ interface Edges {
   readonly bottom: number
 }
 
-/** What the tests of words need to know about an element. It is measured once, because most elements have many words inside. */
-interface Container {
+/** The measurements of an element that contains text. They are taken once, because most elements have many words inside. */
+interface Ancestor {
   readonly element: Element
   readonly box: DOMRect
-  /** False if its bounds do not limit its text, as those of an inline element do not. */
+  /** Whether its box limits its text. The box of an inline element does not. */
   readonly hasOwnBounds: boolean
   readonly overflowX: string
   readonly overflowY: string
@@ -46,20 +46,20 @@ function ellipsisPosition(box: DOMRect, style: CSSStyleDeclaration): number {
   return box.right - Number.parseFloat(style.paddingRight) - Number.parseFloat(style.borderRightWidth) + 0.1
 }
 
-function hasOwnBounds(element: Element, { display }: CSSStyleDeclaration): boolean {
+function limitsItsText(element: Element, { display }: CSSStyleDeclaration): boolean {
   if (display === 'contents' || (display === 'inline' && element instanceof HTMLElement)) return false
   // An inner `svg` has the bounds of its content.
   return !(element instanceof SVGElement && element.ownerSVGElement && !element.matches('foreignObject'))
 }
 
-function measure(element: Element): Container {
+function measure(element: Element): Ancestor {
   const style = getComputedStyle(element)
   const box = element.getBoundingClientRect()
   const [overflowX, overflowY] = overflowOf(style)
   return {
     element,
     box,
-    hasOwnBounds: hasOwnBounds(element, style),
+    hasOwnBounds: limitsItsText(element, style),
     overflowX,
     overflowY,
     ellipsisAt: ellipsisPosition(box, style),
@@ -68,11 +68,11 @@ function measure(element: Element): Container {
 }
 
 /** Returns a function that lists the elements around a node, from its parent to `root`. */
-function containersWithin(root: Element): (node: Node) => readonly Container[] {
-  const known = new Map<Element, readonly Container[]>()
-  return function containersOf(node: Node): readonly Container[] {
+function ancestorsWithin(root: Element): (node: Node) => readonly Ancestor[] {
+  const known = new Map<Element, readonly Ancestor[]>()
+  return function ancestorsOf(node: Node): readonly Ancestor[] {
     const parent = node.parentElement!
-    if (!known.has(parent)) known.set(parent, [measure(parent), ...(parent === root ? [] : containersOf(parent))])
+    if (!known.has(parent)) known.set(parent, [measure(parent), ...(parent === root ? [] : ancestorsOf(parent))])
     return known.get(parent)!
   }
 }
@@ -112,10 +112,10 @@ const isStartOfGeneratedName = (element: Element): boolean =>
   element.matches('.is-split > :first-child') && GENERATED_NAME.test(element.parentElement!.textContent)
 
 /** What keeps a word from being read, and the word itself if it can be seen. */
-function examine(word: Word, containers: readonly Container[]): { readonly fault?: string; readonly shown?: Word } {
+function examine(word: Word, ancestors: readonly Ancestor[]): { readonly fault?: string; readonly shown?: Word } {
   const { edges } = word
-  const root = containers.at(-1)!.element
-  for (const { element, box, hasOwnBounds, overflowX, overflowY, ellipsisAt } of containers) {
+  const root = ancestors.at(-1)!.element
+  for (const { element, box, hasOwnBounds, overflowX, overflowY, ellipsisAt } of ancestors) {
     if (!hasOwnBounds) continue
     const hidden = [
       ...(exceedsAcross(edges, box) || edges.right > ellipsisAt ? [overflowX] : []),
@@ -142,10 +142,10 @@ function nameOf({ node }: Word): string {
 export function textFaults(root: Element): readonly string[] {
   const faults = new Set<string>()
   const seen: Word[] = []
-  const containersOf = containersWithin(root)
-  const texts = visibleTexts(root).filter((node) => !containersOf(node).some((one) => one.isForScreenReaders))
+  const ancestorsOf = ancestorsWithin(root)
+  const texts = visibleTexts(root).filter((node) => !ancestorsOf(node).some((one) => one.isForScreenReaders))
   for (const word of texts.flatMap(wordsOf)) {
-    const { fault, shown } = examine(word, containersOf(word.node))
+    const { fault, shown } = examine(word, ancestorsOf(word.node))
     if (fault) faults.add(`${nameOf(word)} ${fault}`)
     if (!shown) continue
     for (const other of seen)
