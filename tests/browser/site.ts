@@ -76,8 +76,8 @@ export function collectErrors(page: Page, address: string): string[] {
   return errors
 }
 
-/** Generous, so that a slow machine does not fail the tests. */
-const TIMEOUT_MS = 60_000
+/** On a slow and busy machine, an exhaustive search in one worker can take about a minute. */
+const TIMEOUT_MS = 120_000
 
 export const contextOptions = ({
   width = 1280,
