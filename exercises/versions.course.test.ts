@@ -11,11 +11,11 @@ import { changedPresets, currentPreset, freeze, record, unpack } from './version
 const FILES = readCourseFiles(join(import.meta.dirname, '..'))
 const SOURCES = sourcesFrom(FILES)
 
-test('no recorded scene has changed (if one must, run "npm run scene-versions -- freeze")', () => {
+test('no recorded scene has changed (if one must, run "node scripts/scenes.ts freeze")', () => {
   expect(changedPresets(SOURCES, { frozen, digests })).toEqual([])
 })
 
-test('scenes are recorded all together (run "npm run scene-versions -- record")', () => {
+test('scenes are recorded all together (run "node scripts/scenes.ts record")', () => {
   expect(digests).toEqual(record(SOURCES, { frozen, digests }).digests)
 })
 

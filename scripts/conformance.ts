@@ -1,5 +1,5 @@
 /**
- * `npm run conformance`: runs the upstream Kubernetes conformance tests against `kubefold serve`. The e2e.test binary
+ * `node scripts/conformance.ts`: runs the upstream Kubernetes conformance tests against `kubefold serve`. The e2e.test binary
  * is not included; set its path with --suite or the CONFORMANCE environment variable. Specs spend most of their time
  * waiting, so they are sharded across parallel processes. Specs that need a cluster to themselves run on further
  * clusters, one spec at a time on each.
@@ -23,7 +23,7 @@ One of its specs fails on any cluster unless the binary knows its version:
   V=k8s.io/component-base/version
   go test -c -o e2e.test k8s.io/kubernetes/test/e2e \\
     -ldflags "-X $V.gitMajor=1 -X $V.gitMinor=${KUBERNETES_MINOR}"
-Then pass its path: npm run conformance -- --suite PATH, or CONFORMANCE=PATH.`
+Then pass its path: node scripts/conformance.ts --suite PATH, or CONFORMANCE=PATH.`
 
 /** Accepts the path of the binary or of its directory. */
 function findSuite(path: string | undefined): string | undefined {
@@ -250,7 +250,7 @@ if (import.meta.main) {
   try {
     const args = parseFlags(conformance, process.argv.slice(2))
     if (args.isSet('help'))
-      console.log(helpText(conformance).replace('Usage: kubefold conformance', 'Usage: npm run conformance --'))
+      console.log(helpText(conformance).replace('Usage: kubefold conformance', 'Usage: node scripts/conformance.ts'))
     else process.exitCode = await run(args)
   } catch (error) {
     console.error(error instanceof UsageError ? error.message : (error as Error).stack)

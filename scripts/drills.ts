@@ -1,4 +1,4 @@
-/** `npm run prove:drills`: proves generated drills, shows them, and records their digests. */
+/** `node scripts/drills.ts`: proves generated drills, shows them, and records their digests. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import '../engine/parts/index.ts'
@@ -14,8 +14,8 @@ import { textOf } from '../exercises/drills/text.ts'
 import { APPLICATIONS, LEVELS, type Level } from '../exercises/drills/topics.ts'
 import { buildWorld } from '../exercises/drills/world.ts'
 
-const HELP = `usage: npm run prove:drills -- [--cause ID | --topic TOPIC | --code CODE] [--seeds N] [--from N] [--level L] [FLAGS]
-       npm run prove:drills -- [--cause ID | --topic TOPIC] --record
+const HELP = `usage: node scripts/drills.ts [--cause ID | --topic TOPIC | --code CODE] [--seeds N] [--from N] [--level L] [FLAGS]
+       node scripts/drills.ts [--cause ID | --topic TOPIC] --record
 
 Proves drills. With --cause or --topic, each selected cause gets N drills; otherwise each seed draws one.
   --seeds N   the number of seeds (default 1)

@@ -1,5 +1,5 @@
 /**
- * `npm run envtest-suites`: runs controller-runtime's own test suites with the real etcd and kube-apiserver and with
+ * `node scripts/envtest-suites.ts`: runs controller-runtime's own test suites with the real etcd and kube-apiserver and with
  * `kubefold envtest`, and lists the specs that pass only with the real ones. It needs Go, which fetches the module.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
@@ -149,7 +149,7 @@ const suites: Subcommand = {
 try {
   const args = parseFlags(suites, process.argv.slice(2))
   if (args.isSet('help'))
-    console.log(helpText(suites).replace('Usage: kubefold envtest-suites', 'Usage: npm run envtest-suites --'))
+    console.log(helpText(suites).replace('Usage: kubefold envtest-suites', 'Usage: node scripts/envtest-suites.ts'))
   else process.exitCode = run(args)
 } catch (error) {
   console.error(error instanceof UsageError ? error.message : (error as Error).stack)

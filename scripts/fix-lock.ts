@@ -1,5 +1,5 @@
 /**
- * `npm run fix-lock`: adds to package-lock.json the optional packages for other platforms that npm leaves out when a registry lacks
+ * `node scripts/fix-lock.ts`: adds to package-lock.json the optional packages for other platforms that npm leaves out when a registry lacks
  * them, so that `npm ci` accepts the lock file on every machine. Run it after each `npm install`.
  */
 import { readFileSync, writeFileSync } from 'node:fs'

@@ -1,9 +1,9 @@
-/** `npm run fuzz`: runs the property tests of tests/fuzz with many more inputs than CI does. */
+/** `node scripts/fuzz.ts`: runs the property tests of tests/fuzz with many more inputs than CI does. */
 import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
 
-const HELP = `usage: npm run fuzz -- [NAME...] [--runs N] [--seed N]
+const HELP = `usage: node scripts/fuzz.ts [NAME...] [--runs N] [--seed N]
 
 Runs the fuzz tests whose file names start with a NAME; all of them by default.
   --runs N   inputs per test (default 50000; slow tests take a share of them)

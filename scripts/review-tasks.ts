@@ -1,4 +1,4 @@
-/** Proves review tasks in all their variants, and prints the CPU time of each: `npm run prove:review-tasks -- [FILE|FOLDER...]`. */
+/** Proves review tasks in all their variants, and prints the CPU time of each: `node scripts/review-tasks.ts [FILE|FOLDER...]`. */
 import '../engine/parts/index.ts'
 import { relative } from 'node:path'
 import { taskProblems } from '../exercises/review/proof.ts'

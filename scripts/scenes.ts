@@ -8,8 +8,8 @@ import type { Sources } from '../exercises/versions/sources.ts'
 import { changedPresets, freeze, record, type Versions } from '../exercises/versions/versions.ts'
 
 const USAGE = `Usage:
-  npm run scene-versions -- record            Records the digests of new scenes.
-  npm run scene-versions -- freeze [COMMIT]   Freezes each changed scene as it is in COMMIT (default: HEAD), and raises its version.`
+  node scripts/scenes.ts record            Records the digests of new scenes.
+  node scripts/scenes.ts freeze [COMMIT]   Freezes each changed scene as it is in COMMIT (default: HEAD), and raises its version.`
 
 const ROOT = join(import.meta.dirname, '..')
 
@@ -49,7 +49,7 @@ function main([command, commit = 'HEAD']: readonly string[]): void {
   const before = { frozen: read('frozen'), digests: read('digests') }
   const changed = changedPresets(sources, before)
   if (command === 'record' && changed.length > 0)
-    throw new Error(`${changed.join(', ')}: changed since it was recorded. Run "npm run scene-versions -- freeze".`)
+    throw new Error(`${changed.join(', ')}: changed since it was recorded. Run "node scripts/scenes.ts freeze".`)
   const after =
     command === 'record'
       ? record(sources, before)

@@ -1,6 +1,6 @@
 /**
  * Generates the table of controller writes at which `kubefold explore` aims faults, and that of the commands that it tries alone.
- * Run `npm run update:write-points` after you change a workload or what a controller writes: a test fails if a row no longer occurs.
+ * Run `node scripts/write-points.ts` after you change a workload or what a controller writes: a test fails if a row no longer occurs.
  * The tables come from `three-nodes`, so a fault can miss its write on another preset. No fault is aimed at a write of a kubelet.
  */
 import { writeFileSync } from 'node:fs'

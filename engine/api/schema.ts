@@ -1,6 +1,6 @@
 /**
  * The schema of built-in types, as data. One table drives strict decoding, merge keys, server-side apply, `explain`,
- * OpenAPI and the checker's generators. `npm run generate` writes it to `schema.generated.json` from the Go modules
+ * OpenAPI and the checker's generators. `node scripts/generate/generate.ts` writes it to `schema.generated.json` from the Go modules
  * of the simulated release.
  *
  * Upstream: the OpenAPI document of kube-apiserver.

@@ -34,7 +34,7 @@ test.each(TOPICS)('existing codes generate the same causes of %s', (topic) => {
   const causes = CAUSES.filter((cause) => cause.topic === topic)
   expect(
     Object.fromEntries(causes.map((cause) => [cause.id, causeDigest(cause)])),
-    'For a new cause, run `npm run prove:drills -- --record`. Do not change or remove a released one: set isRetired, and add a copy under a new id.',
+    'For a new cause, run `node scripts/drills.ts --record`. Do not change or remove a released one: set isRetired, and add a copy under a new id.',
   ).toEqual(recorded(`causes/${topic}/digests.json`))
 })
 

@@ -1,4 +1,4 @@
-/** `npm run compare-version`: compares a real cluster with the recordings and the simulation, and lists what is left to do. */
+/** `node scripts/compare-version/main.ts`: compares a real cluster with the recordings and the simulation, and lists what is left to do. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -19,7 +19,7 @@ import { simulatedReader } from './simulated-cluster.ts'
 import { filesNaming } from './version-mentions.ts'
 import '../../engine/parts/index.ts'
 
-const USAGE = `Usage: npm run compare-version -- --kubeconfig FILE [options]
+const USAGE = `Usage: node scripts/compare-version/main.ts --kubeconfig FILE [options]
 
 Sends the inputs of the recordings api and objects to a real control plane, and compares its responses with the recorded
 ones. It also compares the API resources, feature gates, default roles and flow schemas with those of the simulation,

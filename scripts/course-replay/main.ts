@@ -1,4 +1,4 @@
-/** `npm run replay-course` runs the lessons and the solutions of the exercises on a real cluster. README.md explains it. */
+/** `node scripts/course-replay/main.ts` runs the lessons and the solutions of the exercises on a real cluster. README.md explains it. */
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ADD_ON_NAMES } from '../../engine/cluster/presets/add-ons.ts'

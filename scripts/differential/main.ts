@@ -1,4 +1,4 @@
-/** `npm run differential`: compares kubefold with a real cluster on generated histories. */
+/** `node scripts/differential/main.ts`: compares kubefold with a real cluster on generated histories. */
 import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import pLimit from 'p-limit'
@@ -13,9 +13,9 @@ import { shrinkDifferences } from './shrink.ts'
 import type { Recording, Suite, Trial } from './suite.ts'
 import { SUITES, suiteNamed } from './suites.ts'
 
-const HELP = `usage: npm run differential -- --kubeconfig FILE --seed N   generate histories, and compare them
-       npm run differential -- --kubeconfig FILE PATH...    confirm and shrink the differences of recordings
-       npm run differential -- PATH...                      replay recordings, without a cluster
+const HELP = `usage: node scripts/differential/main.ts --kubeconfig FILE --seed N   generate histories, and compare them
+       node scripts/differential/main.ts --kubeconfig FILE PATH...    confirm and shrink the differences of recordings
+       node scripts/differential/main.ts PATH...                      replay recordings, without a cluster
 
 The cluster must be on loopback, and empty. The exit code is 1 if a history differs. See scripts/differential/README.md.
 

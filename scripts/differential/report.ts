@@ -1,4 +1,4 @@
-/** The text that `npm run differential` prints. */
+/** The text that `node scripts/differential/main.ts` prints. */
 import type { Difference, Suite, Trial, Verdict } from './suite.ts'
 
 const SHOWN_DIFFERENCES = 6

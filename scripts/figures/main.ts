@@ -1,4 +1,4 @@
-/** `npm run figures`: plays the claims of figures, and shows their author what a reader would see. */
+/** `node scripts/figures/main.ts`: plays the claims of figures, and shows their author what a reader would see. */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -13,7 +13,7 @@ import { proveFigure } from '../../lessons/site/features/figures/proof.ts'
 import { type Frame, TICK_MILLIS } from '../../lessons/site/features/figures/protocol.ts'
 import type { Sheet } from './screenshots.ts'
 
-const HELP = `usage: npm run figures -- [NAME...] [--trace] [--screenshots DIR]
+const HELP = `usage: node scripts/figures/main.ts [NAME...] [--trace] [--screenshots DIR]
 
 Checks the claims of the named figures, or of all. lessons/site/features/figures/file/schema.ts describes them.
   --trace            Print each change of the Pods, the actors, the output and the narration.

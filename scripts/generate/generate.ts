@@ -1,8 +1,8 @@
 /**
- * `npm run generate` writes the generated schemas and types in engine/api from the Go modules of the simulated version
+ * `node scripts/generate/generate.ts` writes the generated schemas and types in engine/api from the Go modules of the simulated version
  * of Kubernetes. It needs `go`, to download them.
  *
- * `npm run generate -- --descriptions OUT.json` writes the field descriptions of the installed kubernetes-models
+ * `node scripts/generate/generate.ts --descriptions OUT.json` writes the field descriptions of the installed kubernetes-models
  * package, which are not committed.
  */
 import { writeFileSync } from 'node:fs'

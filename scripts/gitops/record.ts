@@ -1,4 +1,4 @@
-/** `npm run record-gitops`: records what real Flux and Argo CD do with cases of `tests/gitops/`. */
+/** `node scripts/gitops/record.ts`: records what real Flux and Argo CD do with cases of `tests/gitops/`. */
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,7 +6,7 @@ import { join, resolve, sep } from 'node:path'
 import { parse } from 'yaml'
 import { READY, RECORDING_SUFFIX, type RecordedRevision, readCase, recordingPath } from './case.ts'
 
-const HELP = `usage: npm run record-gitops -- CASE.yaml...
+const HELP = `usage: node scripts/gitops/record.ts CASE.yaml...
 
 Records each case in a new real cluster, in a network namespace that has only loopback. A case is below a folder named
 flux or argocd. This needs Linux and root. tests/gitops/README.md lists the programs that must be on PATH.

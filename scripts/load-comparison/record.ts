@@ -1,5 +1,5 @@
 /**
- * `npm run record-load -- SERIES` measures a real server under load, and writes tests/load/recordings/SERIES.json.
+ * `node scripts/load-comparison/record.ts SERIES` measures a real server under load, and writes tests/load/recordings/SERIES.json.
  * It needs root, cgroup v1, and k6 on the PATH. docs/accuracy.md has the tolerances.
  *
  * - Server: one Node.js thread takes requests in order, answers 503 when its queue is full, and finishes requests whose
@@ -54,7 +54,7 @@ async function recordRuns(measure: Measure, setup: Setup, keepAlive: boolean): P
 const series = process.argv[2] ?? ''
 const setup = SERIES.get(series)
 if (setup === undefined) {
-  console.error(`usage: npm run record-load -- ${[...SERIES.keys()].join('|')}`)
+  console.error(`usage: node scripts/load-comparison/record.ts ${[...SERIES.keys()].join('|')}`)
   process.exit(2)
 }
 const environment = {

@@ -1,5 +1,5 @@
 /**
- * Renews the pictures of the manual from the built course and the command: `npm run update:pictures -- [NAME...]`.
+ * Renews the pictures of the manual from the built course and the command: `node scripts/pictures/main.ts [NAME...]`.
  * With the same Chromium and fonts, a picture changes only if the product does.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

@@ -20,7 +20,7 @@ import { REAL_IMAGES } from './real-images.ts'
 type RecordedCase = Recording['cases'][string]
 
 function exitWithUsage(problem: string): never {
-  console.error(`${problem}\nUsage: npm run record-programs -- ${PROGRAM_NAMES.join('|')} FOLDER [CASE...]`)
+  console.error(`${problem}\nUsage: node scripts/programs/record.ts ${PROGRAM_NAMES.join('|')} FOLDER [CASE...]`)
   process.exit(2)
 }
 

@@ -1,4 +1,4 @@
-/** The text that `npm run measure-checker -- --risks` prints. */
+/** The text that `node scripts/tools/mutants.ts --risks` prints. */
 import { EXIT } from '../../cli/arguments/command.ts'
 import { groupBy } from '../../engine/std/group-by.ts'
 import { uniqueSorted } from '../../engine/std/lists.ts'

@@ -1,4 +1,4 @@
-/** The text that `npm run measure-checker` prints. */
+/** The text that `node scripts/tools/mutants.ts` prints. */
 import { EXIT } from '../../cli/arguments/command.ts'
 import { uniqueSorted } from '../../engine/std/lists.ts'
 import { type Checked, type CheckedMutant, MODES, type Mode, type Trial } from './mutant-trial.ts'

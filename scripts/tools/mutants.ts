@@ -1,5 +1,5 @@
 /**
- * `npm run measure-checker`: measures how many breaking mutants `kubefold check` fails, and how many harmless ones it passes. With `--risks`, it
+ * `node scripts/tools/mutants.ts`: measures how many breaking mutants `kubefold check` fails, and how many harmless ones it passes. With `--risks`, it
  * measures the gate of `kubefold risks` on weakened mutants. See README.md in this folder.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -11,7 +11,7 @@ import { type GateTrial, runGateTrial } from './gate-trial.ts'
 import { trialDetails, trialSummary } from './mutant-report.ts'
 import { type CheckedMutant, MODES, renderApplications, runTrial } from './mutant-trial.ts'
 
-const USAGE = `Usage: npm run measure-checker -- PATH... [--risks] [--seed N] [--count N] [--harmless N] [--types PATTERN] [--modes ${MODES.join(',')}] [--static] [--output DIR]`
+const USAGE = `Usage: node scripts/tools/mutants.ts PATH... [--risks] [--seed N] [--count N] [--harmless N] [--types PATTERN] [--modes ${MODES.join(',')}] [--static] [--output DIR]`
 
 function reject(problem: string): never {
   console.error(`${problem}\n${USAGE}`)

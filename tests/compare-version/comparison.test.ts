@@ -92,7 +92,7 @@ Items of api/crd were not sent, because they need a webhook.
 Left to do:
 1. Set the version in engine/std/kubernetes-version.ts to v1.31.0.
 2. Feature gates: correct 2 difference(s) in features.ts
-3. Record api again, because 3 item(s) differ, and make npm run replay agree.
+3. Record api again, because 3 item(s) differ, and make node tests/replay/main.ts agree.
 4. Read the 1 file(s) that name the old version.
 
 It does not compare controllers, the scheduler, nodes or kubectl. engine/README.md has the whole recipe.`)

@@ -12,7 +12,7 @@ import { type Cluster, cluster } from '../../engine/index.ts'
 import { minutes, seconds } from '../../engine/std/time.ts'
 import { parseYamlDocuments } from './manifests.ts'
 
-const USAGE = `Usage: npm run website-examples -- DIR [--update]
+const USAGE = `Usage: node tests/corpora/website-examples.ts DIR [--update]
 
 DIR is content/en/examples of a checkout of github.com/kubernetes/website.
 --update rewrites tests/corpora/expectations.json.`

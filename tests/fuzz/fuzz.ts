@@ -1,6 +1,6 @@
 /**
  * Seeded property tests of parsers and interpreters. `npm run test:long` runs a few hundred inputs for each; `FUZZ_RUNS` and
- * `FUZZ_SEED` change that, and `npm run fuzz` sets them for a long run.
+ * `FUZZ_SEED` change that, and `node scripts/fuzz.ts` sets them for a long run.
  */
 import fc from 'fast-check'
 import { test } from 'vitest'

@@ -1,4 +1,4 @@
-/** The two promises of `kubefold risks --fix`, on generated applications. CI tries only some experiments, and `npm run fuzz` tries all. */
+/** The two promises of `kubefold risks --fix`, on generated applications. CI tries only some experiments, and `node scripts/fuzz.ts` tries all. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stringify } from 'yaml'

@@ -1,4 +1,4 @@
-/** The format of the measurements that `npm run record-load` takes of a real server. */
+/** The format of the measurements that `node scripts/load-comparison/record.ts` takes of a real server. */
 import { readFileSync } from 'node:fs'
 
 export const RECORDING_VERSION = 1

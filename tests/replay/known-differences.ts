@@ -16,7 +16,7 @@ export interface KnownDifference {
 const PATH = join(import.meta.dirname, 'known-differences.yaml')
 
 const HEADER = `# Every recorded item that kubefold does not reproduce, with the reason and the first difference.
-# \`npm run replay -- --update\` rewrites everything but the reasons.
+# \`node tests/replay/main.ts --update\` rewrites everything but the reasons.
 `
 
 export const readKnownDifferences = (): readonly KnownDifference[] => parse(readFileSync(PATH, 'utf8')) ?? []

@@ -1,5 +1,5 @@
 # Every recorded item that kubefold does not reproduce, with the reason and the first difference.
-# `npm run replay -- --update` rewrites everything but the reasons.
+# `node tests/replay/main.ts --update` rewrites everything but the reasons.
 
 - area: api/apply
   id: apply/conflict-with-update-manager

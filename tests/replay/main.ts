@@ -1,5 +1,5 @@
 /**
- * `npm run replay`: replays recordings of a real cluster and reports how many items agree.
+ * `node tests/replay/main.ts`: replays recordings of a real cluster and reports how many items agree.
  *
  * tests/README.md has the tolerances. In addition, redacted certificates get stand-ins, and the cluster has the
  * recorded Service CIDR, and the recorded date where it shows. A container's output is compared without dates, Unix
@@ -17,7 +17,7 @@ import { departuresFrom, readKnownDifferences, updatedList, writeKnownDifference
 import { isSelected, jobsIn, PARTS, type Result } from './parts.ts'
 import { runJobs } from './pool.ts'
 
-const USAGE = `Usage: npm run replay -- [DIR…] [options]
+const USAGE = `Usage: node tests/replay/main.ts [DIR…] [options]
 
 Replays recordings of a real cluster and prints how many items agree, by part and area.
 
@@ -90,7 +90,7 @@ function verify(results: readonly Result[]): number {
   }
   const problems = [...departures(), ...(counted === page ? [] : ['The counts in docs/accuracy.md are out of date.'])]
   if (problems.length === 0) return 0
-  console.error(`\n${problems.join('\n')}\n\nFix each regression. To accept the rest, run: npm run replay -- --update`)
+  console.error(`\n${problems.join('\n')}\n\nFix each regression. To accept the rest, run: node tests/replay/main.ts --update`)
   return 1
 }
 

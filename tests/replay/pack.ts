@@ -1,12 +1,12 @@
-/** `npm run archive-recordings -- pack|unpack DIR`: converts between a folder of recordings and the archives in `recordings/`. */
+/** `node tests/replay/pack.ts pack|unpack DIR`: converts between a folder of recordings and the archives in `recordings/`. */
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { archiveNames, archivePath, extractArchives, type Files, packFiles } from './archive.ts'
 import { withoutHelpProse } from './kubectl/help.ts'
 
-const USAGE = `Usage: npm run archive-recordings -- unpack DIR   write the recordings of the repository to DIR
-       npm run archive-recordings -- pack DIR     replace the archive of each folder in DIR
+const USAGE = `Usage: node tests/replay/pack.ts unpack DIR   write the recordings of the repository to DIR
+       node tests/replay/pack.ts pack DIR     replace the archive of each folder in DIR
 
 Packing leaves out corpora/, Markdown files, the descriptions in OpenAPI documents, and the prose of kubectl --help.
 It needs the xz command if DIR contains .xz files.`

@@ -56,6 +56,6 @@ export const dnsResponse = (
 
 /**
  * One record as a line: `web.default.svc.cluster.local. 30 A 10.96.0.7`.
- * @internal `npm run replay` compares it with a recording.
+ * @internal `node tests/replay/main.ts` compares it with a recording.
  */
 export const formatRecord = ({ name, ttl, type, data }: ResourceRecord): string => `${name} ${ttl} ${type} ${data}`

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { withoutOptimizations } from '../../std/cache.ts'
 import { certainSuccessOf as cachedSuccessOf } from './probe-command.ts'
 
-/** A cached result would hide the bugs that `npm run mutate` plants. */
+/** A cached result would hide the bugs that `npm run test-the-tests` plants. */
 const certainSuccessOf = (argv) => withoutOptimizations(() => cachedSuccessOf(argv))
 
 /** A probe writes to pipes. Node would give bash sockets instead, which it cannot open as `/dev/stderr`. */

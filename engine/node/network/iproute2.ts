@@ -208,7 +208,7 @@ export const ipvsLink = ({ node, nextIndex }: MachineNetwork, addresses: readonl
 
 /**
  * `ip addr` on the machine.
- * @internal `npm run replay` compares it with a recording.
+ * @internal `node tests/replay/main.ts` compares it with a recording.
  */
 export const ipAddr = (network: MachineNetwork): string =>
   textOf(machineLinks(network).flatMap((link) => [...linkLines(link), ...addressLines(link)]))
@@ -283,7 +283,7 @@ export const bridgeLink = (network: MachineNetwork): string =>
 
 /**
  * The options of flannel.1, as `ip -d link` shows them.
- * @internal `npm run replay` compares it with a recording.
+ * @internal `node tests/replay/main.ts` compares it with a recording.
  */
 export function vxlanText(network: MachineNetwork): string {
   const { vni, port } = flannelDevice(network) ?? {}
@@ -292,7 +292,7 @@ export function vxlanText(network: MachineNetwork): string {
 
 /**
  * The CNI configuration in /etc/cni/net.d.
- * @internal `npm run replay` compares it with a recording.
+ * @internal `node tests/replay/main.ts` compares it with a recording.
  */
 export const cniConfig = ({ podCidr, clusterCidr }: MachineNetwork): string =>
   [
@@ -308,7 +308,7 @@ export const HOST_LOCAL_DIR = '/var/lib/cni/networks/cbr0'
 
 /**
  * host-local's files: one per allocated address, the last reserved address and a lock.
- * @internal `npm run replay` compares it with a recording.
+ * @internal `node tests/replay/main.ts` compares it with a recording.
  */
 export const hostLocalFiles = (network: MachineNetwork): readonly string[] => [
   ...linksOf(network)
@@ -321,7 +321,7 @@ export const hostLocalFiles = (network: MachineNetwork): readonly string[] => [
 
 /**
  * `sysctl` output for the settings that cluster networking needs.
- * @internal `npm run replay` compares it with a recording.
+ * @internal `node tests/replay/main.ts` compares it with a recording.
  */
 export const sysctlText = ({ sysctls }: MachineNetwork): string =>
   Object.entries(sysctls)
@@ -350,7 +350,7 @@ export function podLinks(network: MachineNetwork, uid: string): readonly Link[] 
 
 /**
  * `ip addr` inside a pod (busybox's).
- * @internal `npm run replay` compares it with a recording.
+ * @internal `node tests/replay/main.ts` compares it with a recording.
  */
 export const podIpAddr = (network: MachineNetwork, uid: string): string =>
   textOf(podLinks(network, uid).flatMap((link) => [...busyboxLinkLines(link), ...addressLines(link)]))

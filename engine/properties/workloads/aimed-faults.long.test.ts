@@ -13,7 +13,7 @@ import { WORKLOADS } from './catalog.ts'
 import { pointsAfter } from './pilot.ts'
 import { presetTask } from './preset-task.ts'
 
-test.each(WORKLOADS)('the write points of $name occur; if not, run `npm run update:write-points`', (workload) => {
+test.each(WORKLOADS)('the write points of $name occur; if not, run `node scripts/write-points.ts`', (workload) => {
   const points = WRITE_POINTS[workload.name] ?? []
   expect(points).not.toEqual([])
   for (const line of new Set(points.map((point) => point.line))) {

@@ -1,7 +1,7 @@
 /**
  * Selects the commands that the random fault search tries alone. A reaction is a write of a component together with the change by the
  * user that led to it. As a fuzzer minimises its corpus, this keeps a few cheap commands that together cause every reaction.
- * `npm run update:write-points` stores them, and the search only reads them.
+ * `node scripts/write-points.ts` stores them, and the search only reads them.
  */
 import type { Fact } from '../../cluster/fact.ts'
 import { storeOf } from '../../cluster/world.ts'

@@ -1,6 +1,6 @@
 /**
  * Generates the table of write points, at which the random fault search aims faults. It runs each command of each
- * sample workload once without faults, and records what the controllers write. `npm run update:write-points` stores the table,
+ * sample workload once without faults, and records what the controllers write. `node scripts/write-points.ts` stores the table,
  * and the search only reads it.
  */
 import type { Command } from '../../client/controller.ts'

@@ -8,7 +8,7 @@ import { presetTask } from './preset-task.ts'
 import { SINGLE_COMMANDS } from './single-commands.ts'
 
 test.each(WORKLOADS)(
-  '$name has the commands that are tried alone; if not, run `npm run update:write-points`',
+  '$name has the commands that are tried alone; if not, run `node scripts/write-points.ts`',
   (workload) => {
     const lines = SINGLE_COMMANDS.filter((command) => command.workload === workload.name).map(({ line }) => line)
     expect(lines).not.toEqual([])

@@ -1,7 +1,7 @@
 /**
  * The SVG of a few drawings that have every shape and every kind of path, on a phone and on a desktop. The other tests state rules, such as
  * that nothing overlaps. These notice any change of a size, a path or a class. After an intended change, look at the result with
- * `npm run figures`, and then update the files with vitest's `--update`.
+ * `node scripts/figures/main.ts`, and then update the files with vitest's `--update`.
  */
 import { h } from 'preact'
 import { renderToString } from 'preact-render-to-string'

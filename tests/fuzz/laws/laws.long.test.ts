@@ -1,4 +1,4 @@
-/** Laws of the language of Checks, on generated specs and runs. CI tries a seeded sample. `npm run fuzz -- laws --runs 20000` tries 2,000 cases for each. */
+/** Laws of the language of Checks, on generated specs and runs. CI tries a seeded sample. `node scripts/fuzz.ts laws --runs 20000` tries 2,000 cases for each. */
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

@@ -14,7 +14,7 @@ export const PAGES_IN_ROOT: readonly string[] = ['ARCHITECTURE.md', 'CHANGELOG.m
 
 export const PAGES: readonly string[] = [...find('docs/*.md'), ...PAGES_IN_ROOT]
 
-/** `npm run update:pictures` writes this folder. The site leaves it out of the offline copy. */
+/** `node scripts/pictures/main.ts` writes this folder. The site leaves it out of the offline copy. */
 export const PICTURE_FOLDER = 'docs/pictures/'
 
 /** The examples and the pictures, which are published unchanged, under their own paths. */

@@ -1,4 +1,4 @@
-/** The results of `npm run replay-course`, which are kept in the repository so that nothing else needs a real cluster. */
+/** The results of `node scripts/course-replay/main.ts`, which are kept in the repository so that nothing else needs a real cluster. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { commandKeys, type Procedure } from './procedures.ts'

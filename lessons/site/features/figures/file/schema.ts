@@ -478,7 +478,7 @@ export const figureSchema = z.strictObject({
    *
    * Together, the claims must press every button, choose every option or both ends of a slider, and make every line of
    * the narration appear. Each must also hold if its first step comes about 1.4 real seconds later, unless the figure
-   * has `warmUp: 0s`. `npm run figures -- NAME` checks them. `--trace` prints each change in the figure and its
+   * has `warmUp: 0s`. `node scripts/figures/main.ts NAME` checks them. `--trace` prints each change in the figure and its
    * picture's measures, and `--screenshots DIR` saves some frames.
    */
   claims: z.array(z.strictObject({ says: z.string(), steps: z.array(claimStep) })).default([]),
