@@ -4,12 +4,16 @@
  */
 import { existsSync } from 'node:fs'
 import { installCommandPackages } from './build/command-packages.ts'
-import { installsPreCommitHook, targetsToPrepare } from './build/prepared-targets.ts'
+import { whatToPrepare } from './build/prepared-targets.ts'
 import { buildOrExit, INSTALL_COMMAND, runOrExit } from './build/run-or-exit.ts'
 import { fromRoot } from './build/targets.js'
 
-if (installsPreCommitHook(process.env)) {
-  if (!existsSync(fromRoot('node_modules/esbuild'))) installCommandPackages()
-} else if (!existsSync(fromRoot('node_modules/astro'))) runOrExit(INSTALL_COMMAND, [], { shell: true })
+const needed = whatToPrepare(process.env)
 
-buildOrExit(targetsToPrepare(process.env))
+if (needed === 'command') {
+  if (!existsSync(fromRoot('node_modules/esbuild'))) installCommandPackages()
+  buildOrExit(['command'])
+} else if (needed === 'everything') {
+  if (!existsSync(fromRoot('node_modules/astro'))) runOrExit(INSTALL_COMMAND, [], { shell: true })
+  buildOrExit([])
+}

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { targetsToPrepare } from './prepared-targets.ts'
+import { whatToPrepare } from './prepared-targets.ts'
 
 const NPM_CI = { npm_lifecycle_event: 'prepare', npm_command: 'ci', npm_config_local_prefix: process.cwd() }
 
-test.each(['ci', 'install'])('npm %s in a clone builds neither the course nor the types', (command) => {
-  expect(targetsToPrepare({ ...NPM_CI, npm_command: command })).toEqual(['command', 'library', 'schemas'])
+test.each(['ci', 'install'])('npm %s in a clone builds nothing', (command) => {
+  expect(whatToPrepare({ ...NPM_CI, npm_command: command })).toBe('nothing')
 })
 
 test.each(['install', 'pack'])('npm %s for a hook of pre-commit builds only the command', (command) => {
   const NODE_VIRTUAL_ENV = '/home/user/.cache/pre-commit/repo1/node_env-system'
-  expect(targetsToPrepare({ ...NPM_CI, npm_command: command, NODE_VIRTUAL_ENV })).toEqual(['command'])
+  expect(whatToPrepare({ ...NPM_CI, npm_command: command, NODE_VIRTUAL_ENV })).toBe('command')
 })
 
 test.each([
@@ -22,5 +22,5 @@ test.each([
   ['prepack, during an installation', { npm_lifecycle_event: 'prepack' }],
   ['another package manager', { npm_command: undefined, npm_config_local_prefix: undefined }],
 ])('%s builds everything', (_, env) => {
-  expect(targetsToPrepare({ ...NPM_CI, ...env })).toEqual([])
+  expect(whatToPrepare({ ...NPM_CI, ...env })).toBe('everything')
 })
