@@ -5,6 +5,7 @@ import mdx from '@astrojs/mdx'
 import preact from '@astrojs/preact'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
+import { buildsAllPages } from './lessons/site/build/first-pages.ts'
 import { unbrokenFlags } from './lessons/site/build/markdown/flags.ts'
 import { kindIcons } from './lessons/site/build/markdown/kinds.ts'
 import { linkPlugin } from './lessons/site/build/markdown/links.ts'
@@ -17,6 +18,7 @@ import { cachedWorker } from './scripts/build/cached-worker.ts'
 import { externalEngine } from './scripts/build/external-engine.ts'
 import { laterStyleSheets } from './scripts/build/later-style-sheets.ts'
 import { listSpacing } from './scripts/build/list-spacing.ts'
+import { onlyFirstPages } from './scripts/build/only-first-pages.ts'
 import { PAGE_CHUNKS, WORKER_CHUNKS } from './scripts/build/site-chunks.ts'
 import { siteFiles } from './scripts/build/site-files.ts'
 import { siteSimulations } from './scripts/build/site-simulations.ts'
@@ -80,6 +82,7 @@ export default defineConfig({
       customCss: STYLES.map((name) => `./lessons/site/ui/styles/${name}.css`),
       components: Object.fromEntries(COMPONENTS.map((name) => [name, `./lessons/site/screens/layout/${name}.astro`])),
       expressiveCode: { styleOverrides: { borderRadius: '0.5rem' } },
+      pagefind: buildsAllPages(),
       pagination: false,
       credits: false,
     }),
@@ -87,6 +90,7 @@ export default defineConfig({
     preact({ include: /\.tsx$/, babel: { ignore: [/./] } }),
     // Static markup is compiled to strings. Otherwise each highlighted token is a function call that Vite has to bundle.
     mdx({ optimize: true }),
+    !buildsAllPages() && onlyFirstPages(),
     siteSimulations(),
     siteFiles(),
   ],

@@ -32,27 +32,42 @@ function fileFor(root: string, url: string): string | undefined {
   }
 }
 
-function respond(root: string, request: IncomingMessage, response: ServerResponse): void {
-  if (request.method !== 'GET' && request.method !== 'HEAD') {
-    response.writeHead(405, { allow: 'GET, HEAD' }).end()
-    return
-  }
-  const found = fileFor(root, request.url ?? '/')
-  const path = found ?? join(root, '404.html')
+function send(root: string, path: string, status: number, response: ServerResponse): void {
   const type = CONTENT_TYPES[extname(path)] ?? 'application/octet-stream'
   const isHashed = relative(root, path).startsWith(`_astro${sep}`)
   const caching = isHashed ? 'public, max-age=31536000, immutable' : 'no-cache'
-  response.writeHead(found ? 200 : 404, {
+  response.writeHead(status, {
     'content-type': type,
     'cache-control': caching,
     'x-content-type-options': 'nosniff',
   })
-  if (request.method === 'HEAD') response.end()
+  if (response.req.method === 'HEAD') response.end()
   else
     createReadStream(path)
       .on('error', () => response.destroy())
       .pipe(response)
 }
+
+/** Answers with the requested file if the folder has it, and returns whether it does. */
+export function sendFile(root: string, request: IncomingMessage, response: ServerResponse): boolean {
+  const path = fileFor(root, request.url ?? '/')
+  if (path !== undefined) send(root, path, 200, response)
+  return path !== undefined
+}
+
+/** May answer a request in place of the site, and resolves to whether it did. */
+export type Intercept = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>
+
+const responder =
+  (root: string, intercept?: Intercept) =>
+  async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    if (request.method !== 'GET' && request.method !== 'HEAD') {
+      response.writeHead(405, { allow: 'GET, HEAD' }).end()
+      return
+    }
+    if (await intercept?.(request, response)) return
+    if (!sendFile(root, request, response)) send(root, join(root, '404.html'), 404, response)
+  }
 
 /** Resolves to false if the port is in use. */
 const tryListen = (server: Server, port: number): Promise<boolean> =>
@@ -71,14 +86,11 @@ export interface Serving {
   readonly close: () => Promise<void>
 }
 
-/** May answer a request in place of the site, and returns whether it did. */
-export type Intercept = (response: ServerResponse) => boolean
-
 /** Listens on the first free port at or above `firstPort`, or on any free port if that is 0. */
 export async function serveSite(root: string, firstPort: number, intercept?: Intercept): Promise<Serving> {
   const lastPort = Math.min(firstPort + PORTS_TO_TRY - 1, MAX_PORT)
   for (let port = firstPort; port <= lastPort; port++) {
-    const server = createServer((request, response) => intercept?.(response) || respond(root, request, response))
+    const server = createServer(responder(root, intercept))
     if (await tryListen(server, port))
       return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, close: () => close(server) }
   }

@@ -1,4 +1,4 @@
-/** The build target of the course, which Astro writes to dist/site. */
+/** The build targets that Astro writes: the course in dist/site, and its first pages for `npm start`. */
 
 import { PAGES_IN_ROOT } from '../../lessons/site/build/manual/files.ts'
 import { PREVIEW_FOLDER, previewName } from '../../lessons/site/build/previews/tags.ts'
@@ -27,6 +27,8 @@ const SOURCES = [
   descriptions.output,
 ]
 
+const SETTINGS = `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`
+
 /** What Astro prints when each phase begins. */
 const PHASES: readonly (readonly [marker: string, phase: string])[] = [
   ['', 'reading the lessons'],
@@ -48,23 +50,46 @@ export interface CourseOptions {
   readonly previews?: boolean
 }
 
+function astroBuild(folder: string, variables: NodeJS.ProcessEnv, verbose = false): Pick<Target, 'phase' | 'build'> {
+  let printed = ''
+  return {
+    phase: () => phaseAfter(printed),
+    build: () =>
+      runNode([...ASTRO_BUILD, '--outDir', folder], {
+        verbose,
+        // A test that packs the project passes on NODE_ENV=test, with which the site would lack its search.
+        variables: { NODE_ENV: 'production', ...variables },
+        onOutput: (output) => (printed = output),
+      }),
+  }
+}
+
 /**
  * The sites with and without previews share one stamp, and differ in the file that must exist. A whole site is therefore
  * up to date for both, and a site without previews is out of date for a build that needs them.
  */
 export function course({ verbose = false, previews = true }: CourseOptions): Target {
-  let printed = ''
+  const astro = astroBuild('dist/site', { SITE_PREVIEWS: String(previews) }, verbose)
   return {
     name: 'course',
     sources: SOURCES,
-    settings: `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`,
+    settings: SETTINGS,
     output: previews ? `dist/site/${PREVIEW_FOLDER}${previewName('en', '')}.png` : 'dist/site/index.html',
-    phase: () => phaseAfter(printed),
+    ...astro,
     async build() {
       if (previews) await installTools('previews')
-      // A test that packs the project passes on NODE_ENV=test, with which the site would lack its search.
-      const variables = { NODE_ENV: 'production', SITE_PREVIEWS: String(previews) }
-      await runNode(ASTRO_BUILD, { verbose, variables, onOutput: (output) => (printed = output) })
+      await astro.build()
     },
   }
+}
+
+export const FIRST_PAGES_FOLDER = 'dist/first-pages'
+
+/** The same build with fewer pages (only-first-pages.ts). The build of the course finds its results in the site's cache. */
+export const firstPages: Target = {
+  name: 'first-pages',
+  sources: SOURCES,
+  settings: SETTINGS,
+  output: `${FIRST_PAGES_FOLDER}/index.html`,
+  ...astroBuild(FIRST_PAGES_FOLDER, { SITE_PREVIEWS: 'false', SITE_PAGES: 'first' }),
 }

@@ -1,9 +1,14 @@
-/** The page that `npm start` serves in place of the course while it is being built. */
+/** Answers for `npm start` while the course is being built: with a file that is ready, or else with a page that shows the progress. */
+import type { IncomingMessage, ServerResponse } from 'node:http'
 import { setTimeout } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
-import type { Intercept } from '../../cli/course/site-server.ts'
+import { type Intercept, sendFile } from '../../cli/course/site-server.ts'
 
 const REFRESH_SECONDS = 1
+
+const HEADERS = { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }
+
+const LINK_TO_FIRST_PAGES = '<p>You can already open <a href="/">the home page and the first lesson</a>.</p>'
 
 function pageWith(title: string, output: string): string {
   const text = stripVTControlCharacters(output).replaceAll('&', '&amp;').replaceAll('<', '&lt;')
@@ -11,36 +16,56 @@ function pageWith(title: string, output: string): string {
 <html lang="en">
 <meta name="viewport" content="width=device-width">
 <meta name="color-scheme" content="light dark">
+<link rel="icon" href="data:,">
 <title>${title}</title>
 <body style="font-family: system-ui; max-width: 50rem; margin: 4rem auto; padding: 0 1rem">
 <h1>${title}</h1>
 <pre style="white-space: pre-wrap">${text}</pre>`
 }
 
+/** `/pods/probes/` is a page, and `/pagefind/pagefind.js` is not. */
+const asksForPage = ({ url = '/' }: IncomingMessage): boolean => /^[^.?]*(\.html)?(\?|$)/.test(url)
+
 export interface ProgressPage {
-  /** Answers every request until the build has succeeded. */
+  /** A request for anything but a page waits until its file is built. So the search of an open lesson needs no reload. */
   readonly intercept: Intercept
+  /** Serves a finished folder. Earlier ones still supply what it lacks, because an open page may load more of their scripts. */
+  readonly publish: (folder: string) => void
   /** Settles as the build does. After a failure, it first gives an open page the time to load the error. */
   readonly follow: (build: Promise<void>) => Promise<void>
 }
 
 export function progressPage(status: () => string, refreshSeconds: number = REFRESH_SECONDS): ProgressPage {
+  const newestFirst: string[] = []
   let isBuilt = false
   let wasOpened = false
   let failure: Error | undefined
-  const headers = { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }
-  return {
-    intercept(response) {
-      if (isBuilt) return false
-      wasOpened = true
+
+  function sendProgress(response: ServerResponse): void {
+    wasOpened = true
+    if (failure) {
       // The error has no `refresh`, so it stays on the screen after the server has stopped.
-      if (failure) response.writeHead(500, headers).end(pageWith('The build of the course failed', failure.message))
-      else
-        response
-          .writeHead(503, { ...headers, refresh: String(refreshSeconds) })
-          .end(pageWith('Building the course', `${status()}\n\nThe course will open here when it is ready.`))
+      response.writeHead(500, HEADERS).end(pageWith('The build of the course failed', failure.message))
+      return
+    }
+    const page = pageWith('Building the course', `${status()}\n\nThis page will open here when it is ready.`)
+    const link = newestFirst.length > 0 ? LINK_TO_FIRST_PAGES : ''
+    response.writeHead(503, { ...HEADERS, refresh: String(refreshSeconds) }).end(page + link)
+  }
+
+  return {
+    async intercept(request, response) {
+      while (!newestFirst.some((folder) => sendFile(folder, request, response))) {
+        if (isBuilt) return false
+        if (failure || asksForPage(request)) {
+          sendProgress(response)
+          break
+        }
+        await setTimeout(refreshSeconds * 1000)
+      }
       return true
     },
+    publish: (folder) => void newestFirst.unshift(folder),
     async follow(build) {
       try {
         await build

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import type { AstroIntegration } from 'astro'
 import { buildSync } from 'esbuild'
+import { buildsAllPages } from '../../lessons/site/build/first-pages.ts'
 import { PICTURE_FOLDER } from '../../lessons/site/build/manual/files.ts'
 import { PREVIEW_FOLDER } from '../../lessons/site/build/previews/tags.ts'
 import { PACKAGE_FILE } from '../../lessons/site/platform/package-file.ts'
@@ -69,7 +70,8 @@ export const siteFiles = (): AstroIntegration => ({
       if (existsSync(DESCRIPTIONS))
         writeFileSync(join(site, 'descriptions.json.gz'), gzipSync(readFileSync(DESCRIPTIONS), { level: 9 }))
       bundleScript('lessons/site/screens/embed/element.ts', join(site, 'embed.js'))
-      writeServiceWorker(site)
+      // A browser would keep the first pages as its offline copy of the course.
+      if (buildsAllPages()) writeServiceWorker(site)
     },
   },
 })

@@ -30,13 +30,26 @@ function lastModified(path) {
 }
 
 /** @param {Target} target */
-async function buildIfStale({ name, sources, output, settings, build }) {
-  const file = fromRoot('dist/stamps', name)
-  const stamp = JSON.stringify([settings, ...sources.map((source) => Math.floor(lastModified(fromRoot(source))))])
-  if (existsSync(fromRoot(output)) && existsSync(file) && readFileSync(file, 'utf8') === stamp) return
+const stampFileOf = ({ name }) => fromRoot('dist/stamps', name)
+
+/** @param {Target} target */
+const stampOf = ({ sources, settings }) =>
+  JSON.stringify([settings, ...sources.map((source) => Math.floor(lastModified(fromRoot(source))))])
+
+/** @param {Target} target */
+export function isUpToDate(target) {
+  const file = stampFileOf(target)
+  return existsSync(fromRoot(target.output)) && existsSync(file) && readFileSync(file, 'utf8') === stampOf(target)
+}
+
+/** @param {Target} target */
+async function buildIfStale(target) {
+  if (isUpToDate(target)) return
+  const file = stampFileOf(target)
+  const stamp = stampOf(target)
   mkdirSync(dirname(file), { recursive: true })
   rmSync(file, { force: true })
-  await build()
+  await target.build()
   writeFileSync(file, stamp)
 }
 
