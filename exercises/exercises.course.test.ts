@@ -1,4 +1,4 @@
-/** Each chapter has a file in tests/course that proves its exercises, and each mistake names its message. */
+/** Each chapter has files in tests/course that prove its exercises, and each mistake names its message. */
 import { globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -9,11 +9,14 @@ const chaptersOf = (folders: string[]) => [...new Set(folders.map(dirname))]
 
 test('there are exercises', () => expect(exercisesOf('*').length).toBeGreaterThan(100))
 
-test('every chapter is proved by its file in tests/course', () => {
-  for (const chapter of chaptersOf([...exercisesOf('*'), ...lessonsOf('*')])) {
-    const file = join(import.meta.dirname, `../tests/course/${chapter}.test.ts`)
-    expect(readFileSync(file, 'utf8'), file).toContain(`proveChapter('${chapter}')`)
-  }
+const testFileOf = (name: string) => readFileSync(join(import.meta.dirname, `../tests/course/${name}.test.ts`), 'utf8')
+
+test.each(chaptersOf([...exercisesOf('*'), ...lessonsOf('*')]))('the gate proves the chapter %s', (chapter) => {
+  expect(testFileOf(chapter)).toContain(`proveChapter('${chapter}')`)
+})
+
+test.each(chaptersOf(exercisesOf('*')))('the chapter %s is proved in depth every night', (chapter) => {
+  expect(testFileOf(`${chapter}.nightly`)).toContain(`proveChapterInDepth('${chapter}')`)
 })
 
 test("every mistake of the course names its message, which a teacher's may leave out", () => {

@@ -139,15 +139,18 @@ function mistakeProblems(folder: ExerciseFolder, file: string, script: string): 
   ]
 }
 
-export const proofsOf = (folder: ExerciseFolder, seeds: number): readonly Proof[] => [
-  {
-    title: 'the scene is as described, and no task is met at the start',
-    run: () => ({ problems: startProblems(folder) }),
-  },
-  {
-    title: `the solution meets every task, for ${counted(seeds, 'seed')}`,
-    run: () => testSolutionWithSeeds(folder, seeds),
-  },
+export const sceneProofOf = (folder: ExerciseFolder): Proof => ({
+  title: 'the scene is as described, and no task is met at the start',
+  run: () => ({ problems: startProblems(folder) }),
+})
+
+export const solutionProofOf = (folder: ExerciseFolder, seeds: number): Proof => ({
+  title: `the solution meets every task, for ${counted(seeds, 'seed')}`,
+  run: () => testSolutionWithSeeds(folder, seeds),
+})
+
+/** The proofs of the scripts in alternatives/ and mistakes/. */
+export const scriptProofsOf = (folder: ExerciseFolder): readonly Proof[] => [
   ...Object.entries(folder.alternatives).map(([file, script]) => ({
     title: `${file} meets every task`,
     run: () => {
@@ -159,6 +162,12 @@ export const proofsOf = (folder: ExerciseFolder, seeds: number): readonly Proof[
     title: `${file} is caught`,
     run: () => ({ problems: mistakeProblems(folder, file, script) }),
   })),
+]
+
+export const proofsOf = (folder: ExerciseFolder, seeds: number): readonly Proof[] => [
+  sceneProofOf(folder),
+  solutionProofOf(folder, seeds),
+  ...scriptProofsOf(folder),
 ]
 
 function unlistedFiles({ exercise, scene }: ExerciseFolder): readonly string[] {

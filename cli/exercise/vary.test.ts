@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
 import { readExerciseFolder, variantOf } from './folder.ts'
-import { proofsOf } from './proofs.ts'
+import { solutionProofOf } from './proofs.ts'
 import { formatExercise } from './show.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'kubefold-vary-'))
@@ -61,7 +61,7 @@ test('a word of the prose is no collision, and a variant can be printed', () => 
 
 test('each further seed proves the next variant', () => {
   const folder = folderWith('orders: [billing, INVALID]')
-  const problems = (seeds) => proofsOf(folder, seeds)[1]!.run().problems
+  const problems = (seeds) => solutionProofOf(folder, seeds).run().problems
   expect(problems(2)).toEqual([])
   expect(problems(3)[0]).toContain('task "one" is not met with seed 3 in variant 2')
 })

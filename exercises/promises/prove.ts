@@ -33,7 +33,7 @@ import { bundledEnvironment } from '../../engine/library/check-controllers.ts'
 import { parseYaml } from '../../engine/std/yaml.ts'
 import { judgePromise } from './judge.ts'
 import type { PromiseFolder } from './read.ts'
-import { type PromiseVerdict, repairedSource, withCondition } from './task.ts'
+import { type PromiseTask, type PromiseVerdict, repairedSource, withCondition } from './task.ts'
 
 export interface PromiseProof {
   readonly title: string
@@ -79,6 +79,9 @@ const obviousRepairProofs = (start: CheckSource, repaired: CheckSource): readonl
   proof('the search breaks the obvious repair', repaired, ['broken']),
 ]
 
+export const promiseSolutionProofOf = (task: PromiseTask): PromiseProof =>
+  proof('the solution keeps it in every case within the bound', repairedSource(task, task.solution), ['kept'])
+
 export function promiseProofsOf({ task, mistakes, alternatives, obvious }: PromiseFolder): readonly PromiseProof[] {
   const { condition } = task
   const start = repairedSource(task, {})
@@ -89,7 +92,7 @@ export function promiseProofsOf({ task, mistakes, alternatives, obvious }: Promi
           'broken',
         ])
       : proof('the manifests break the promise', start, ['broken']),
-    proof('the solution keeps it in every case within the bound', repairedSource(task, task.solution), ['kept']),
+    promiseSolutionProofOf(task),
     ...(obvious ? obviousRepairProofs(start, repairedSource(task, obvious)) : []),
     ...Object.entries(alternatives).map(([folder, repair]) =>
       proof(`${folder} keeps it`, repairedSource(task, repair), ['kept']),

@@ -6,8 +6,8 @@ import { globSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import '../../engine/parts/index.ts'
-import { readExerciseFolder } from '../../cli/exercise/folder.ts'
-import { proofsOf } from '../../cli/exercise/proofs.ts'
+import { type ExerciseFolder, readExerciseFolder } from '../../cli/exercise/folder.ts'
+import { type Proof, sceneProofOf, scriptProofsOf, solutionProofOf } from '../../cli/exercise/proofs.ts'
 import type { Exercise } from '../../engine/grading/exercise.ts'
 import { expectSolvedDiagnosis } from '../diagnosis/solved-exercises.ts'
 
@@ -25,19 +25,34 @@ export const exercisesOf = (chapter: string): string[] =>
   globSync(`${chapter}/*/exercise.yaml`, { cwd: ROOT }).map(dirname).sort()
 
 /** An invalid folder fails one test, so that the other exercises still run. */
-export function proveExercise(path: string): void {
+function withFolder(path: string, declareTests: (folder: ExerciseFolder) => void): void {
   try {
-    const folder = readExerciseFolder(join(ROOT, path))
-    if (folder.exercise.exam)
-      test(`${folder.exercise.id}: each task earns its points independently`, () =>
-        expect(folder.exercise.tasks.flatMap(({ needs }) => needs)).toEqual([]))
-    for (const { title, run } of proofsOf(folder, seedsFor(folder.exercise)))
-      test(`${folder.exercise.id}: ${title}`, () => {
-        const { problems, exitProblems = [], solved } = run()
-        expect([...problems, ...exitProblems]).toEqual([])
-        if (solved) expectSolvedDiagnosis(folder.exercise.id, solved)
-      })
+    declareTests(readExerciseFolder(join(ROOT, path)))
   } catch (error) {
     test(`${path}: the files are valid`, () => expect.fail((error as Error).message))
   }
 }
+
+function testProofs({ id }: Exercise, proofs: readonly Proof[]): void {
+  for (const { title, run } of proofs)
+    test(`${id}: ${title}`, () => {
+      const { problems, exitProblems = [], solved } = run()
+      expect([...problems, ...exitProblems]).toEqual([])
+      if (solved) expectSolvedDiagnosis(id, solved)
+    })
+}
+
+/** The scene, and the solution with the seed that learners get. */
+export const proveExercise = (path: string): void =>
+  withFolder(path, (folder) => {
+    if (folder.exercise.exam)
+      test(`${folder.exercise.id}: each task earns its points independently`, () =>
+        expect(folder.exercise.tasks.flatMap(({ needs }) => needs)).toEqual([]))
+    testProofs(folder.exercise, [sceneProofOf(folder), solutionProofOf(folder, 1)])
+  })
+
+/** The solution with further seeds, the alternatives and the mistakes. */
+export const proveExerciseInDepth = (path: string): void =>
+  withFolder(path, (folder) =>
+    testProofs(folder.exercise, [solutionProofOf(folder, seedsFor(folder.exercise)), ...scriptProofsOf(folder)]),
+  )

@@ -1,0 +1,3 @@
+import { proveChapterInDepth } from './chapter.ts'
+
+proveChapterInDepth('06-networking')
