@@ -2,10 +2,8 @@ import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { NODE_COMPILE_CACHE } from './tests/helpers/compile-cache.ts'
 import { globWithSlashes } from './tests/helpers/glob.ts'
-import { ALL_FILES, ISOLATED, OWN_ENGINE, suiteOf, TRANSFORMED } from './tests/helpers/suites.ts'
-import { V8_FLAGS } from './tests/helpers/v8-flags.ts'
+import { ALL_FILES, ISOLATED, OWN_ENGINE, type Suite, suiteOf, TRANSFORMED, tierOf } from './tests/helpers/suites.ts'
 
 const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
@@ -39,8 +37,14 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** The other suites have configurations of their own. */
-const SUITES = ['quick', 'long', 'course']
+type Settings = TestProjectInlineConfiguration['test']
+
+const SUITE_SETTINGS: Partial<Record<Suite, Settings>> = {
+  // Packing builds the project if it is out of date.
+  package: { testTimeout: 240_000, hookTimeout: 600_000 },
+  browser: { testTimeout: 240_000, hookTimeout: 120_000, expect: { poll: { timeout: 60_000 } } },
+  remote: { testTimeout: 120_000, hookTimeout: 120_000 },
+}
 
 /** Node loads the engine, also where Vite loads the test. */
 const server = { deps: { external: [/\/engine\/.*\.ts$/] } }
@@ -59,13 +63,13 @@ function loaderOf(file: string): keyof typeof LOADERS {
   return OWN_ENGINE.includes(file) ? 'own engine' : 'shared'
 }
 
-/** One project for each suite and loader, such as `quick: shared`. The npm scripts select a suite by that name. */
+/** One project for each suite, tier and loader, such as `long gate shared`. The npm scripts and `.ci/run` select them by the first words. */
 function projects(): TestProjectInlineConfiguration[] {
-  const files = globWithSlashes(ALL_FILES, { cwd: fromRoot('.') }).filter((file) => SUITES.includes(suiteOf(file)))
-  const nameOfProject = (file: string): string => `${suiteOf(file)}: ${loaderOf(file)}`
-  return [...new Set(files.map(nameOfProject))].map((name) => {
-    const include = files.filter((file) => nameOfProject(file) === name)
-    return { extends: true, test: { name, include, ...LOADERS[loaderOf(include[0]!)] } }
+  const files = globWithSlashes(ALL_FILES, { cwd: fromRoot('.') })
+  const filesByProject = Map.groupBy(files, (file) => `${suiteOf(file)} ${tierOf(file)} ${loaderOf(file)}`)
+  return [...filesByProject].map(([name, include]) => {
+    const file = include[0]!
+    return { extends: true, test: { name, include, ...LOADERS[loaderOf(file)], ...SUITE_SETTINGS[suiteOf(file)] } }
   })
 }
 
@@ -74,18 +78,18 @@ export default defineConfig({
   resolve: { alias: [{ find: /^kubefold$/, replacement: fromRoot('engine/index.ts') }] },
   test: {
     projects: projects(),
-    setupFiles: ['./tests/helpers/load-esbuild.ts', './tests/helpers/keep-v8-flags.ts'],
+    setupFiles: ['./tests/helpers/load-esbuild.ts', './tests/helpers/tune-v8-once.ts'],
     env: {
       // Tests must not see what the developer has fetched.
       KUBEFOLD_CACHE: fromRoot('dist/empty-cache'),
       KUBEFOLD_NO_CACHE: '1',
-      NODE_COMPILE_CACHE,
+      // Without Node's cache of compiled modules, importing the engine from its sources takes twice as long.
+      NODE_COMPILE_CACHE: fromRoot('dist/compile-cache'),
     },
     testTimeout: 180_000,
     hookTimeout: 180_000,
     // By default, vitest leaves one core free, which is half of a small machine.
     maxWorkers: availableParallelism(),
-    execArgv: V8_FLAGS,
     // Transforming the engine takes longer than most test files do.
     fsModuleCache: true,
     sequence: { sequencer: LongestFirst },

@@ -1,10 +1,15 @@
-# Runs the stages of .ci/run in parallel, and tries README's commands and the tarball on each platform. release.yml calls it for a tag.
+# Runs the stages of .ci/run in parallel, and tries README's commands and the tarball on each platform.
+# A push or a pull request gets the gate. nightly.yml and release.yml ask for all tests.
 name: CI
 on:
   push:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      all:
+        type: boolean
+        required: true
 permissions:
   contents: read
 
@@ -15,12 +20,14 @@ jobs:
       fail-fast: false
       matrix:
         stage: [lint, types, test, long, course, replay, package, remote, browser]
+        exclude:
+          - stage: ${{ !inputs.all && 'remote' || 'none' }}
     runs-on: ubuntu-latest
     # .ci/run installs packages of Debian.
     container:
       image: node:26-bookworm
       options: --init
-    timeout-minutes: 30
+    timeout-minutes: ${{ inputs.all && 120 || 30 }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -28,16 +35,12 @@ jobs:
       - name: Let git use the checkout, which belongs to the runner's user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - if: matrix.stage == 'remote'
-        uses: azure/setup-helm@v5
-        with:
-          version: v4.2.0
-      - if: matrix.stage == 'remote'
-        name: Provide micromamba, with which .ci/run installs a control plane
+        name: Provide micromamba, with which .ci/run installs Helm and a control plane
         uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: .ci/run "$STAGE"
+      - run: .ci/run ${{ inputs.all && 'all' || '' }} "$STAGE"
         env:
           STAGE: ${{ matrix.stage }}
 
@@ -63,11 +66,11 @@ jobs:
       - name: npm start
         run: |
           npm start -- --port 4321 &
-          until curl --silent --fail --output "$RUNNER_TEMP/home.html" http://127.0.0.1:4321/; do
+          until curl --silent --fail --output "$RUNNER_TEMP/manual.html" http://127.0.0.1:4321/docs/; do
             kill -0 $!
             sleep 2
           done
-          grep --quiet kubefold "$RUNNER_TEMP/home.html"
+          grep --quiet kubefold "$RUNNER_TEMP/manual.html"
       - run: npm test
 
   tarball:

@@ -1,4 +1,4 @@
-# For a tag such as v1.2.3: runs CI, and attaches the tarball that it has tested to a draft release.
+# For a tag such as v1.2.3: runs all tests, and attaches the tarball that it has tested to a draft release.
 name: Release
 on:
   push:
@@ -9,6 +9,8 @@ permissions:
 jobs:
   ci:
     uses: ./.github/workflows/ci.yml
+    with:
+      all: true
 
   release:
     needs: ci

@@ -62,7 +62,8 @@ export function stepsLeft({
       .filter((comparison) => countOf(comparison) > 0)
       .map((comparison) => `${comparison.topic}: correct ${countOf(comparison)} difference(s) in ${comparison.source}`),
     ...[...Map.groupBy(differing(results), ({ part }) => part)].map(
-      ([part, items]) => `Record ${part} again, because ${items.length} item(s) differ, and make node tests/replay/main.ts agree.`,
+      ([part, items]) =>
+        `Record ${part} again, because ${items.length} item(s) differ, and make node tests/replay/main.ts agree.`,
     ),
     ...(isOtherSeries && mentions.size > 0 ? [`Read the ${mentions.size} file(s) that name the old version.`] : []),
   ]

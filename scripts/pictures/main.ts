@@ -1,5 +1,5 @@
 /**
- * Renews the pictures of the manual from the built course and the command: `node scripts/pictures/main.ts [NAME...]`.
+ * Renews the pictures of the manual from the course and the command, which it builds first: `node scripts/pictures/main.ts [NAME...]`.
  * With the same Chromium and fonts, a picture changes only if the product does.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import sharp from 'sharp'
 import { getOwn } from '../../engine/std/own.ts'
 import { PICTURE_FOLDER } from '../../lessons/site/build/manual/files.ts'
+import { build } from '../build/main.ts'
 import { gradebook } from './gradebook.ts'
 import { checkReport, player, risksReport } from './reports.ts'
 import { workspace } from './workspace.ts'
@@ -52,6 +53,7 @@ async function renew(name: string): Promise<void> {
   }
 }
 
+await build(['course'], { previews: false })
 const names = process.argv.slice(2)
 mkdirSync(PICTURE_FOLDER, { recursive: true })
 for (const name of names.length > 0 ? names : Object.keys(SCREENSHOTS)) await renew(name)

@@ -12,7 +12,7 @@ import {
   type Page,
 } from 'playwright-core'
 import { type Serving, serveSite } from '../../cli/course/site-server.ts'
-import { CPU_SAVING_ARGS, limitCores } from './saving-cpu.ts'
+import { limitCores } from './limit-cores.ts'
 
 export const SITE = fileURLToPath(new URL('../../dist/site', import.meta.url))
 export const SCREENSHOT_DIR = fileURLToPath(new URL('shots', import.meta.url))
@@ -38,7 +38,6 @@ const ARGS = [
   // Fewer processes exchange fewer messages for each frame and each request.
   '--in-process-gpu',
   '--enable-features=NetworkServiceInProcess2',
-  ...CPU_SAVING_ARGS,
 ]
 
 export interface OpenedPage {

@@ -8,7 +8,6 @@ import { fileURLToPath } from 'node:url'
 import { runInNewContext } from 'node:vm'
 import { onTestFinished } from 'vitest'
 import { parse } from 'yaml'
-import { HUGE_PAGE_VARIABLES } from '../helpers/huge-pages.ts'
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -51,7 +50,7 @@ export function runBash(script: string, cwd: string, env: Strings = {}) {
   const args = ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script]
   const { status, stdout, stderr } = spawnSync('bash', args, {
     cwd,
-    env: { ...HUGE_PAGE_VARIABLES, PATH, KUBEFOLD_NO_CACHE: '1', ...env },
+    env: { PATH, KUBEFOLD_NO_CACHE: '1', ...env },
     encoding: 'utf8',
   })
   return { status, log: stdout + stderr }

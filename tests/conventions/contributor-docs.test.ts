@@ -80,13 +80,11 @@ test('every npm script that they name exists', () => {
   expect(scripts.filter((name) => !Object.hasOwn(manifest.scripts, name))).toEqual([])
 })
 
-const FORMER_SCRIPTS = [...read('scripts/README.md').matchAll(/^\| `([\w-]+)` \| `npm run ([\w:-]+)` \|$/gm)].map(
-  ([, former, name]) => ({ former, name }),
-)
-
-test('the former name of a script runs the same command', () => {
-  expect(FORMER_SCRIPTS.length).toBeGreaterThanOrEqual(10)
-  for (const { former, name } of FORMER_SCRIPTS) expect(manifest.scripts[former], former).toBe(manifest.scripts[name])
+test('package.json has at most 16 scripts, and none is an alias', () => {
+  expect(Object.keys(manifest.scripts).length).toBeLessThanOrEqual(16)
+  // npm and Yarn call different ones of `prepare` and `prepack` to install from a git URL.
+  const { prepack: _, ...scripts } = manifest.scripts
+  expect(new Set(Object.values(scripts)).size).toBe(Object.keys(scripts).length)
 })
 
 test('every npm script is listed', () => {

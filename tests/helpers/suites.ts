@@ -1,10 +1,21 @@
-/** Which test files belong to `npm test`, `npm run test:long` and `npm run test:course`, and how each file is loaded. */
+/** The suite of each test file, whether the gate runs it, and how it is loaded. */
 
 export const ALL_FILES = '{cli,engine,exercises,lessons,scripts,tests}/**/*.test.ts'
 
+/** Each is a stage of `.ci/run`. `quick` is `npm test`. */
+export type Suite = 'quick' | 'long' | 'course' | 'package' | 'browser' | 'remote'
+
 /** A file names its suite by its folder in `tests/`, or else by its ending, as in `search.long.test.ts`. */
-export const suiteOf = (file: string): string =>
-  /^tests\/(browser|course|package|remote)\//.exec(file)?.[1] ?? /\.(course|long)\.test\.ts$/.exec(file)?.[1] ?? 'quick'
+export function suiteOf(file: string): Suite {
+  const folder = /^tests\/(browser|course|package|remote)\//.exec(file)?.[1]
+  if (folder) return folder as Suite
+  if (/\.course\.(nightly\.)?test\.ts$/.test(file)) return 'course'
+  return /\.(long|nightly)\.test\.ts$/.test(file) ? 'long' : 'quick'
+}
+
+/** `.ci/run` runs the files of the gate, and `.ci/run all` runs the nightly ones too. */
+export const tierOf = (file: string): 'gate' | 'nightly' =>
+  file.endsWith('.nightly.test.ts') || suiteOf(file) === 'remote' ? 'nightly' : 'gate'
 
 /** These replace code of the engine. */
 export const OWN_ENGINE = ['engine/properties/search.long.test.ts', 'tests/world/optimizations.long.test.ts']

@@ -14,8 +14,10 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { HUGE_PAGE_VARIABLES } from '../helpers/huge-pages.ts'
+import { build } from '../../scripts/build/main.ts'
 import { edited, missingPassage, type Step } from './steps.ts'
+
+await build(['command', 'library', 'schemas'])
 
 const ROOT = join(import.meta.dirname, '../..')
 
@@ -58,7 +60,7 @@ function startShell(folder: string, home: string): Shell {
   const env = { ...Object.fromEntries(identity), PATH, HOME: home, NO_COLOR: '1', npm_config_offline: 'true' }
   const bash = spawn('bash', ['-o', 'pipefail'], {
     cwd: folder,
-    env: { ...HUGE_PAGE_VARIABLES, ...env },
+    env,
     detached: true,
     stdio: ['pipe', 'pipe', 'inherit'],
   })

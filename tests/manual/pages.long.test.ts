@@ -1,23 +1,12 @@
-/** Follows each page of the manual that has commands, as its reader would. `steps.ts` says how a page is read. */
-import { readFileSync } from 'node:fs'
+/** Follows README and the quick starts. The other pages are followed every night. */
 import { expect, test } from 'vitest'
-import { PAGES, README } from '../../lessons/site/build/manual/files.ts'
-import { failuresOf } from './follow.ts'
-import { stepsOf } from './steps.ts'
-
-const pages = [README, ...PAGES]
-  .map((file) => ({ file, steps: stepsOf(readFileSync(file, 'utf8')) }))
-  .filter(({ steps }) => steps.some(({ kind }) => kind === 'command'))
+import { followPages, isFirstPage, PAGES_WITH_COMMANDS } from './pages.ts'
 
 test('each quick start and each worked guide has commands', () => {
   const names = ['start-learn', 'start-check', 'start-test', 'charts', 'operators', 'teaching']
-  expect(pages.map(({ file }) => file)).toEqual(expect.arrayContaining(names.map((name) => `docs/${name}.md`)))
+  expect(PAGES_WITH_COMMANDS.map(({ file }) => file)).toEqual(
+    expect.arrayContaining(names.map((name) => `docs/${name}.md`)),
+  )
 })
 
-test.each(pages)('$file', { timeout: 900_000 }, async ({ file, steps }) => {
-  const failures = await failuresOf(steps)
-  const report = failures.map(
-    ({ step, problem, printed }) => `${file}:${step.line}: ${problem}\nIt printed:\n${printed}`,
-  )
-  expect(failures.length, report.join('\n')).toBe(0)
-})
+followPages(PAGES_WITH_COMMANDS.filter(isFirstPage))

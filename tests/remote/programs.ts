@@ -3,7 +3,6 @@ import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import type { RequestListener } from 'node:http'
 import { dirname, join } from 'node:path'
-import { HUGE_PAGE_VARIABLES } from '../helpers/huge-pages.ts'
 
 export function writeFiles(folder: string, files: Readonly<Record<string, string>>): string {
   for (const [path, text] of Object.entries(files)) {
@@ -15,7 +14,6 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
 
 /** With `home` as the home folder and no other settings, so without the user's logins and proxies. */
 export const environmentIn = (home: string): NodeJS.ProcessEnv => ({
-  ...HUGE_PAGE_VARIABLES,
   PATH: process.env.PATH,
   HOME: home,
   GIT_CONFIG_NOSYSTEM: '1',

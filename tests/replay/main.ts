@@ -90,7 +90,9 @@ function verify(results: readonly Result[]): number {
   }
   const problems = [...departures(), ...(counted === page ? [] : ['The counts in docs/accuracy.md are out of date.'])]
   if (problems.length === 0) return 0
-  console.error(`\n${problems.join('\n')}\n\nFix each regression. To accept the rest, run: node tests/replay/main.ts --update`)
+  console.error(
+    `\n${problems.join('\n')}\n\nFix each regression. To accept the rest, run: node tests/replay/main.ts --update`,
+  )
   return 1
 }
 

@@ -2,7 +2,6 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { V8_FLAGS } from '../helpers/v8-flags.ts'
 import type { Job, Result } from './parts.ts'
 
 interface Reply {
@@ -30,7 +29,7 @@ export async function runJobs(jobs: readonly Job[]): Promise<readonly Result[]> 
   const queue = jobs.toSorted((one, other) => SLOWEST_FIRST.indexOf(one.part) - SLOWEST_FIRST.indexOf(other.part))
   const replies = new Map<Job, Reply>()
   const workers = Array.from({ length: Math.min(availableParallelism(), jobs.length) }, () =>
-    fork(join(import.meta.dirname, 'worker.ts'), { execArgv: [...V8_FLAGS, ...process.execArgv] }),
+    fork(join(import.meta.dirname, 'worker.ts')),
   )
   async function work(worker: ChildProcess): Promise<void> {
     for (let job = queue.shift(); job; job = queue.shift()) {

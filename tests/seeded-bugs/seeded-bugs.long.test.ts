@@ -3,7 +3,6 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, expect, test } from 'vitest'
-import { V8_FLAGS } from '../helpers/v8-flags.ts'
 import { SEEDED_BUGS } from './bugs.ts'
 import type { Finding } from './hunt.ts'
 
@@ -13,7 +12,7 @@ const TIMEOUT = 1_200_000
 let results: readonly { readonly name: string; readonly found?: Finding }[]
 
 beforeAll(async () => {
-  const { stdout } = await promisify(execFile)(process.execPath, [...V8_FLAGS, join(import.meta.dirname, 'main.ts')], {
+  const { stdout } = await promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts')], {
     timeout: TIMEOUT,
   })
   results = stdout
