@@ -1,7 +1,7 @@
 /**
  * Decides, without loading anything, that a change touches no input. Discovery never opens a document, a picture or a program, so such a
  * file is an input only if something leads to it: a chart around it, a link, a name or a pattern. Any doubt counts as a yes.
- * `unrelated-change.long.test.ts` compares both modes.
+ * `unrelated-change.nightly.test.ts` compares both modes.
  *
  * A script that may deploy is always an input. A new or removed folder leads to its files, and so does a mention in a flag or in the
  * Config. `file-mentions.ts` lists the objects that may read any file. The shortcut is not taken if no file changed, in a sparse checkout,

@@ -8,8 +8,8 @@ const CHECKER_TESTS = [
   'engine/library/cluster{,.long}.test.ts',
   'cli/{check,disk,process,simulation,subcommands}/**/*.test.ts',
   'cli/*.test.ts',
-  'tests/faults/{checks,webhook-failures}{,.long}.test.ts',
-  'tests/shortcuts/{queries,unrendered-units}{,.long}.test.ts',
+  'tests/faults/{checks,webhook-failures}{,.long,.nightly}.test.ts',
+  'tests/shortcuts/{queries,unrendered-units}{,.nightly}.test.ts',
   'tests/gitops/*.test.ts',
   'tests/rules/check*.test.ts',
 ]

@@ -24,7 +24,7 @@ export const OWN_ENGINE = ['engine/properties/search.long.test.ts', 'tests/world
 export const ISOLATED = [
   'cli/parallel/large-input.long.test.ts',
   'cli/subcommands/merge.long.test.ts',
-  'cli/parallel/pool.long.test.ts',
+  'cli/parallel/pool.nightly.test.ts',
   'cli/why/trials.long.test.ts',
   'lessons/site/features/map/exam-topic.long.test.ts',
   'lessons/site/session/worker/stored-states.long.test.ts',

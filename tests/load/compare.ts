@@ -4,7 +4,7 @@
  *
  * The model gives a typical run, and not the spread between runs. It may merge response times that differ by up to 25 %
  * into their mean, so it is imprecise if a timeout lies within 25 % of the usual response time. The tests in
- * tests/fuzz/traffic.long.test.ts check general properties of the model on random call graphs.
+ * tests/fuzz/traffic.nightly.test.ts check general properties of the model on random call graphs.
  */
 import { seconds } from '../../engine/std/time.ts'
 import { latencyQuantile, summarize } from '../../engine/traffic/statistics.ts'

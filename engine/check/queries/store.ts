@@ -2,7 +2,7 @@
  * The store of queries, which decides what has to be computed again. A query is a named function of a key and of inputs, such as files.
  * The store records what it reads, and reuses its result wherever the key is equal and each read has the same answer: in the base, after
  * a round of `--fetch`, or after a save under `--watch`.
- * `tests/shortcuts/queries.long.test.ts` compares both modes, and `cli/check/watch/reuse.long.test.ts` compares `--watch` with a
+ * `tests/shortcuts/queries.nightly.test.ts` compares both modes, and `cli/check/watch/reuse.long.test.ts` compares `--watch` with a
  * fresh check.
  *
  * Invariant: `compute` uses only its two parameters. No query states what it depends on.

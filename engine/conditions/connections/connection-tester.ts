@@ -1,6 +1,6 @@
 /**
  * Repeats a test of connections in state after state, but only if something has changed that could affect it.
- * `connections.long.test.ts` compares the cached results with fresh ones.
+ * `connections.nightly.test.ts` compares the cached results with fresh ones.
  */
 
 import type { Pod } from '../../api/types.generated.ts'

@@ -1,7 +1,7 @@
 /**
  * Decides which outlines a change reaches: those whose input differs, those that share an environment with an affected application, and
  * those that may define an object which is looked for beyond an environment. See `model/files/outline.ts`.
- * Code that looks beyond an application's environment needs a rule in this folder. `tests/shortcuts/outlines.long.test.ts`
+ * Code that looks beyond an application's environment needs a rule in this folder. `tests/shortcuts/outlines.nightly.test.ts`
  * compares the report with that of a full render.
  *
  * The reports differ in these ways. The old findings of unrendered applications are not listed. An object whose kind or

@@ -1,4 +1,4 @@
-/** The search for a limit, with a given outcome at each value in place of its runs. cli/check/report/limit.long.test.ts makes real runs. */
+/** The search for a limit, with a given outcome at each value in place of its runs. cli/check/report/limit.nightly.test.ts makes real runs. */
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { limitFailureLines, limitLines } from '../../findings/checks/limit-text.ts'

@@ -1,7 +1,7 @@
 /**
  * Lets the runs of a Check share their beginning. Until its first generated fault, a run is the same as every other run
  * with faults that has the same initial state and start-up times, so it can resume from a copy of one of them.
- * `engine/check/checks/traffic/verdicts.long.test.ts` compares both modes.
+ * `engine/check/checks/traffic/verdicts.nightly.test.ts` compares both modes.
  */
 import { byTime } from '../../../search/plan.ts'
 import { boundedCache } from '../../../std/cache.ts'

@@ -1,5 +1,5 @@
 /**
- * The near misses of each lead. checks/verdicts/incident/spread.long.test.ts reaches every stage from manifests, but a
+ * The near misses of each lead. checks/verdicts/incident/spread.nightly.test.ts reaches every stage from manifests, but a
  * simulation for each combination of stages would take minutes.
  */
 import { expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-/** The search itself, with a script in place of the Check. remedies.long.test.ts runs it on real Checks. */
+/** The search itself, with a script in place of the Check. remedies.nightly.test.ts runs it on real Checks. */
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { indexManifests } from '../../model/objects/inventory.ts'

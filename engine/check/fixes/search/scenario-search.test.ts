@@ -1,4 +1,4 @@
-/** The search itself, with a script in place of the simulation. remedies.long.test.ts runs it on simulated clusters. */
+/** The search itself, with a script in place of the simulation. remedies.nightly.test.ts runs it on simulated clusters. */
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { indexManifests } from '../../model/objects/inventory.ts'

@@ -7,7 +7,7 @@
  * answer, the entry stands in for the render.
  *
  * The index changes no report. An entry that is stale, damaged or missing only means that the application is rendered. So is one that
- * turns out to be affected (`changes/load-base.ts`). `tests/shortcuts/index.long.test.ts` compares the reports with and without it.
+ * turns out to be affected (`changes/load-base.ts`). `tests/shortcuts/index.nightly.test.ts` compares the reports with and without it.
  */
 import { lazy } from '../../../std/cache.ts'
 import { unlessFailing } from '../../../std/unless-failing.ts'

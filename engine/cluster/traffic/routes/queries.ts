@@ -1,7 +1,7 @@
 /**
  * Decides which parts of the routes have to be computed again. An input reads plain data from a world. A derived query
  * calls inputs and other queries, and its result is reused, in any world, while they return equal values.
- * `queries.long.test.ts` compares the cached routes with fresh ones.
+ * `queries.nightly.test.ts` compares the cached routes with fresh ones.
  *
  * Invariant: whatever a derived query reads from `scope.world` is covered by an input that it calls.
  */

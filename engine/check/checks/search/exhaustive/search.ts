@@ -6,7 +6,7 @@
  * Cases share a run if they differ only in interchangeable Pods or nodes, in moments between which nothing concerns the
  * fault, or in faults that can have no effect. Independent workloads are searched apart, and a settled state is explored
  * once. Traffic, autoscalers, quotas, waits, scripts and conditions that read the names of Pods turn some of these
- * reductions off. tests/exhaustive/soundness.long.test.ts compares the search with the plain enumeration and the random search.
+ * reductions off. tests/exhaustive/soundness.nightly.test.ts compares the search with the plain enumeration and the random search.
  */
 import type { Limit } from '../../../../std/budget.ts'
 import { sum, unique } from '../../../../std/lists.ts'
