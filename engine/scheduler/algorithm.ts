@@ -2,7 +2,7 @@
  * Chooses between two implementations of node filtering and scoring that give the same results: a cached one, and the
  * uncached reference that it is tested against.
  * The cached one reuses plugin results for similar Pods. Its indexes are updated in place, so a result is valid only
- * until the next query for another snapshot. `fast-path.test.ts` compares the two.
+ * until the next query for another snapshot. `fast-path.long.test.ts` compares the two.
  */
 
 import { optimizationsEnabled } from '../std/cache.ts'

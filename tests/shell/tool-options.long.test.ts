@@ -93,7 +93,7 @@ describe.each(Object.keys(PLACES))('%s', (place) => {
   }, 120_000)
 })
 
-/** These stop the node, and with it the rest of a batch. engine/node/host/power.test.ts runs them. */
+/** These stop the node, and with it the rest of a batch. engine/node/host/power.long.test.ts runs them. */
 const ENDS_SESSION = ['systemctl poweroff', 'systemctl reboot']
 
 test.each([

@@ -3,7 +3,7 @@
  * entry holds a baseline value (`since`) instead of a list of paths, and it owns every field that differs from that
  * baseline. Thousands of objects can then share one entry, and the paths are computed only on read or when another
  * manager writes.
- * `compact-managed-fields.test.ts` compares it with the full form.
+ * `compact-managed-fields.long.test.ts` compares it with the full form.
  *
  * Upstream: none
  */

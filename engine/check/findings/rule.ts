@@ -3,7 +3,7 @@
  * problem supplies only the place and the cause, and later stages read the cause, never the text.
  *
  * The text is only compared, to tell whether two findings are the same, and searched for the user's own names and values. Text from Helm,
- * the API server or a parser becomes typed fields in a file whose header names the source of that text. `own-text.test.ts` checks this.
+ * the API server or a parser becomes typed fields in a file whose header names the source of that text. `own-text.long.test.ts` checks this.
  */
 import type { OptionalDoubt } from '../model/findings/doubt.ts'
 import {

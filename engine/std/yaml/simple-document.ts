@@ -2,7 +2,7 @@
  * Fast path that reads the commonest kind of manifest line by line, without tokens or a syntax tree. A simple document is
  * a block mapping of ASCII text whose scalars each fit on one line, with no anchor, tag, escape or duplicate key. Any other
  * text, including every invalid one, is left to the parser.
- * `simple-document.test.ts` compares it with the parser.
+ * `simple-document.long.test.ts` compares it with the parser.
  */
 import type { JsonObject, JsonValue } from '../json-value.ts'
 import { inferScalar } from './resolve.ts'

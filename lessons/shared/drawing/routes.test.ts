@@ -1,4 +1,4 @@
-/** The paths between boxes whose places are given. `layout.test.ts` has whole drawings. */
+/** The paths between boxes whose places are given. `layout.long.test.ts` has whole drawings. */
 import { expect, test } from 'vitest'
 import { routesOf, wayBetween } from './routes.ts'
 

@@ -1,4 +1,4 @@
-/** The edges of the rules of an import. `files.test.ts` has whole imports. */
+/** The edges of the rules of an import. `files.long.test.ts` has whole imports. */
 import { expect, test } from 'vitest'
 import { importFiles } from './rules.ts'
 

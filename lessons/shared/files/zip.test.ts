@@ -1,4 +1,4 @@
-/** The ends of an archive. `files.test.ts` has whole imports. */
+/** The ends of an archive. `files.long.test.ts` has whole imports. */
 import { createHash } from 'node:crypto'
 import { strToU8, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
