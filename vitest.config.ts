@@ -14,9 +14,11 @@ const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.me
  * fork takes longer when the worker uses more memory, and the worker's memory grows as it runs more files.
  */
 const LONGEST_FILES = [
-  /(transcripts|cache-operator|seeded-bugs|outlines|pages|soundness|replay|recordings|run-check)\.long/,
-  /(base\/base|failures\/subcommands|shortcuts\/index|search\/remedies|exhaustive\/reductions)\.long/,
+  /(transcripts|base\/base|failures\/subcommands|subcommands\/init)\.long/,
+  /(pages|cache-operator|seeded-bugs|outlines|soundness|replay|recordings|run-check)\.nightly/,
+  /(shortcuts\/index|search\/remedies|exhaustive\/reductions)\.nightly/,
   /course\/(0[259]-|1[0-5]-|drill-|figures|grading-cases|project)/,
+  /browser\/(figure|readable|promise|phone|lessons|page|project|first-pages)/,
 ]
 
 /**

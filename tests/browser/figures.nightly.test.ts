@@ -1,4 +1,4 @@
-/** Browser tests for the figures of the lessons. tests/course/figures.test.ts checks what each one shows. */
+/** Browser tests for the figures of the lessons. tests/course/figures.nightly.test.ts checks what each one shows. */
 import type { Locator } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { controlsOf, FIGURE_PAGES, figuresOn, moveControl, visitFigure } from './figure-pages.ts'

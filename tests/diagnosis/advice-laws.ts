@@ -6,7 +6,7 @@
  * 3. Nothing that was tried and failed is suggested, and nothing that worked is said to fail.
  *
  * To build a cluster takes longer than to check it. So the tests that already build one for each example (`agreement/examples.nightly.test.ts`)
- * and for each drill (`course/drill-diagnosis.test.ts`) call this check. `report-advice-laws.ts` has the laws for `kubefold check`.
+ * and for each drill (`course/drill-diagnosis.nightly.test.ts`) call this check. `report-advice-laws.ts` has the laws for `kubefold check`.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { pathText } from '../../engine/api/pod-template.ts'
