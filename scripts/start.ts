@@ -20,20 +20,26 @@ async function buildInSteps(publish: (folder: string) => void): Promise<void> {
     publish(fromRoot(FIRST_PAGES_FOLDER))
     console.log('The first lesson is ready. You can begin while the rest of the course is being built.')
     // From now on, the learner's browser needs the cores more than the build does.
-    setPriority(constants.priority.PRIORITY_LOW)
+    setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
     await update(withProgress(wholeCourse))
     console.log('The whole course is ready.')
   }
   publish(SITE)
   // The package that the course offers for download. In this process, its build would keep the server from answering.
-  await runNode(['scripts/build/main.ts', '--no-previews'])
+  await runNode(['scripts/build/main.ts', 'download'])
 }
 
 async function start(port: number): Promise<void> {
   const page = progressPage(buildStatus)
   const { close } = await listenForCourse(port, page.intercept)
   try {
-    await page.follow(buildInSteps(page.publish))
+    await page.follow(buildInSteps(page.publish)).catch((error: Error) => {
+      if (!page.hasPublished()) throw error
+      console.error(
+        `${error.message}\nThe build has failed. The pages that are ready are served until you press Ctrl-C.`,
+      )
+      process.exitCode = EXIT.failed
+    })
     await untilStopped()
   } finally {
     await close()

@@ -69,7 +69,7 @@ function astroBuild(folder: string, variables: NodeJS.ProcessEnv, verbose = fals
  * up to date for both, and a site without previews is out of date for a build that needs them.
  */
 export function course({ verbose = false, previews = true }: CourseOptions): Target {
-  const astro = astroBuild('dist/site', { SITE_PREVIEWS: String(previews) }, verbose)
+  const astro = astroBuild('dist/site', { SITE_PREVIEWS: String(previews), SITE_PAGES: 'all' }, verbose)
   return {
     name: 'course',
     sources: SOURCES,

@@ -12,6 +12,7 @@ const HELP = `usage: npm run build [-- [TARGET...] [--no-previews] [--verbose]]
 
 Builds the targets that are out of date; all of them by default. Remove dist/ to force a rebuild.
   course      dist/site. It offers the package for download, so this builds all other targets too.
+  download    dist/site/kubefold-cli.tgz, which is that package. This builds all targets but the course.
   command     dist/cli
   library     dist/kubefold.js
   types       dist/types
@@ -53,14 +54,17 @@ const licenses: Target = {
 
 /** Builds the named targets, or all of them. */
 export async function build(names: readonly string[], options: CourseOptions = {}): Promise<void> {
-  const all = [course(options), types, command, library, schemas, licenses]
-  const unknown = names.find((name) => !all.some((target) => target.name === name))
+  const packed = [types, command, library, schemas, licenses]
+  const known = ['course', 'download', ...packed.map(({ name }) => name)]
+  const unknown = names.find((name) => !known.includes(name))
   if (unknown !== undefined) throw new Error(`unknown target "${unknown}"\n\n${HELP}`)
   const hasCourse = names.length === 0 || names.includes('course')
-  const targets = all.filter(({ name }) => hasCourse || names.includes(name))
+  const hasDownload = hasCourse || names.includes('download')
+  const targets = packed.filter(({ name }) => hasDownload || names.includes(name))
+  if (hasCourse) targets.unshift(course(options))
   await update(withProgress(descriptions))
   await Promise.all(targets.map((target) => update(withProgress(target))))
-  if (hasCourse) await update(withProgress(packageWithoutCourse()))
+  if (hasDownload) await update(withProgress(packageWithoutCourse()))
 }
 
 if (import.meta.main) {

@@ -4,9 +4,12 @@
  */
 import type { AstroIntegration } from 'astro'
 import type { Plugin } from 'vite'
-import { FIRST_LESSON, isBuilt } from '../../lessons/site/build/first-pages.ts'
+import { FIRST_LESSON, isInThisBuild } from '../../lessons/site/build/first-pages.ts'
 
-/** The paths of the two pages and of the data that they fetch, without the language. */
+/**
+ * The addresses of the two pages and of the data that they fetch, in both languages. All scenes in `exercises/` are written, because that is
+ * quick, and a stored session may need an earlier version of one.
+ */
 const FIRST_PATHS = new RegExp(
   `^/(zh-cn/?)?(${FIRST_LESSON}/?|(lessons|practice)\\.json|exercises/.*|figures/.*\\.opening\\.json\\.gz)?$`,
 )
@@ -14,7 +17,7 @@ const FIRST_PATHS = new RegExp(
 const emptyOtherPages: Plugin = {
   name: 'kubefold-empty-other-pages',
   enforce: 'pre',
-  load: { filter: { id: /\.mdx$/ }, handler: (file) => (isBuilt(file) ? undefined : '') },
+  load: { filter: { id: /\.mdx$/ }, handler: (file) => (isInThisBuild(file) ? undefined : '') },
 }
 
 export const onlyFirstPages = (): AstroIntegration => ({
@@ -25,6 +28,7 @@ export const onlyFirstPages = (): AstroIntegration => ({
       setPrerenderer((prerenderer) => ({
         ...prerenderer,
         async getStaticPaths() {
+          // Astro may add metadata about images, which these pages do not need.
           const found = await prerenderer.getStaticPaths()
           const paths = Array.isArray(found) ? found : found.paths
           return paths.filter(({ pathname }) => FIRST_PATHS.test(pathname))

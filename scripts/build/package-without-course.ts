@@ -1,6 +1,6 @@
 /** The build target of the package that the site offers for download: everything that `npm pack` ships, except the site itself. */
 
-import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PACKAGE_FILE } from '../../lessons/site/platform/package-file.ts'
 import { filesIn } from './files-in.ts'
@@ -37,6 +37,7 @@ async function pack(manifest: Manifest, output: string): Promise<void> {
     writeFileSync(join(cwd, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
     const file = join(temporary, PACKAGE_FILE)
     await create({ file, cwd, prefix: 'package', gzip: { level: 9 }, portable: true, mtime: ENTRY_TIME }, filesIn(cwd))
+    mkdirSync(fromRoot(SITE), { recursive: true })
     renameSync(file, output)
   } finally {
     rmSync(temporary, { recursive: true, force: true })

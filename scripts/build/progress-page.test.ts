@@ -45,7 +45,7 @@ test('the first pages are served at once, and the others show the progress with 
   expect(await load('pods/')).toMatchObject({ status: 503, text: expect.not.stringContaining('<a href="/">') })
   page.publish(folderWith({ 'index.html': 'first home' }))
   expect(await load()).toEqual({ status: 200, refresh: null, text: 'first home' })
-  for (const path of ['pods/', 'pods', 'pods/index.html', 'embed/?exercise=a.yaml'])
+  for (const path of ['pods/', 'figures/index.json', 'service-worker.js'])
     expect(await load(path)).toEqual({ status: 503, refresh: '1', text: expect.stringContaining('<a href="/">') })
 })
 
@@ -60,11 +60,11 @@ test('the whole course replaces the first pages, whose scripts still load', asyn
   expect(await load('no-such-page/')).toMatchObject({ status: 404, text: 'missing' })
 })
 
-test('a request for a file waits until the file is built, or until the build has ended without it', async () => {
+test('the search and the package wait until they are built, or until the build has ended without them', async () => {
   const page = progressPage(() => '', 0.01)
   const load = await serve(page)
-  const search = load('pagefind/pagefind.js')
-  const missing = load('missing.js')
+  const search = load('pagefind/pagefind.js?v=1')
+  const missing = load('kubefold-cli.tgz')
   expect(await Promise.race([search, missing, afterAMoment()])).toBe('waiting')
   page.publish(folderWith({ 'pagefind/pagefind.js': 'search' }))
   expect(await search).toMatchObject({ status: 200, text: 'search' })
@@ -72,7 +72,7 @@ test('a request for a file waits until the file is built, or until the build has
   expect(await missing).toMatchObject({ status: 404 })
 })
 
-test('a request for a file stops waiting if the build fails', async () => {
+test('the search stops waiting if the build fails', async () => {
   const page = progressPage(() => '', 0.01)
   const search = (await serve(page))('pagefind/pagefind.js')
   await expect(page.follow(Promise.reject(new Error('no space left')))).rejects.toThrow('no space left')

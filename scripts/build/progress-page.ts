@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { setTimeout } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
 import { type Intercept, sendFile } from '../../cli/course/site-server.ts'
+import { PACKAGE_FILE } from '../../lessons/site/platform/package-file.ts'
 
 const REFRESH_SECONDS = 1
 
@@ -23,14 +24,19 @@ function pageWith(title: string, output: string): string {
 <pre style="white-space: pre-wrap">${text}</pre>`
 }
 
-/** `/pods/probes/` is a page, and `/pagefind/pagefind.js` is not. */
-const asksForPage = ({ url = '/' }: IncomingMessage): boolean => /^[^.?]*(\.html)?(\?|$)/.test(url)
+/**
+ * A request for one of these waits until the file is built, so that an open lesson can search and download without a reload. Other requests
+ * must not wait, because a browser has only six connections to the server.
+ */
+const AWAITED_FILES = ['/pagefind/pagefind.js', `/${PACKAGE_FILE}`]
+
+const isAwaited = ({ url = '/' }: IncomingMessage): boolean => AWAITED_FILES.includes(url.split('?')[0]!)
 
 export interface ProgressPage {
-  /** A request for anything but a page waits until its file is built. So the search of an open lesson needs no reload. */
   readonly intercept: Intercept
   /** Serves a finished folder. Earlier ones still supply what it lacks, because an open page may load more of their scripts. */
   readonly publish: (folder: string) => void
+  readonly hasPublished: () => boolean
   /** Settles as the build does. After a failure, it first gives an open page the time to load the error. */
   readonly follow: (build: Promise<void>) => Promise<void>
 }
@@ -41,6 +47,8 @@ export function progressPage(status: () => string, refreshSeconds: number = REFR
   let wasOpened = false
   let failure: Error | undefined
 
+  const hasPublished = (): boolean => newestFirst.length > 0
+
   function sendProgress(response: ServerResponse): void {
     wasOpened = true
     if (failure) {
@@ -49,7 +57,7 @@ export function progressPage(status: () => string, refreshSeconds: number = REFR
       return
     }
     const page = pageWith('Building the course', `${status()}\n\nThis page will open here when it is ready.`)
-    const link = newestFirst.length > 0 ? LINK_TO_FIRST_PAGES : ''
+    const link = hasPublished() ? LINK_TO_FIRST_PAGES : ''
     response.writeHead(503, { ...HEADERS, refresh: String(refreshSeconds) }).end(page + link)
   }
 
@@ -57,7 +65,7 @@ export function progressPage(status: () => string, refreshSeconds: number = REFR
     async intercept(request, response) {
       while (!newestFirst.some((folder) => sendFile(folder, request, response))) {
         if (isBuilt) return false
-        if (failure || asksForPage(request)) {
+        if (failure || !isAwaited(request)) {
           sendProgress(response)
           break
         }
@@ -66,6 +74,7 @@ export function progressPage(status: () => string, refreshSeconds: number = REFR
       return true
     },
     publish: (folder) => void newestFirst.unshift(folder),
+    hasPublished,
     async follow(build) {
       try {
         await build

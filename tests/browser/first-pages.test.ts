@@ -1,5 +1,5 @@
 /** What `npm start` serves while it builds the course: the first lesson works, and nothing is lost when the rest arrives. */
-import { expect, onTestFinished, test } from 'vitest'
+import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import { serveSite } from '../../cli/course/site-server.ts'
 import { STRINGS } from '../../lessons/site/ui/strings.ts'
 import { FIRST_PAGES_FOLDER, firstPages } from '../../scripts/build/course.ts'
@@ -15,8 +15,9 @@ import {
   waitForPrompt,
 } from './site.ts'
 
+beforeAll(() => update(firstPages), 600_000)
+
 test('the first exercise is solved before the course is built, and is still solved afterwards', async () => {
-  await update(firstPages)
   const progress = progressPage(() => 'writing the pages')
   progress.publish(fromRoot(FIRST_PAGES_FOLDER))
   const { address, close } = await serveSite(SITE, 0, progress.intercept)

@@ -10,5 +10,5 @@ const FIRST_FOLDERS = ['lessons/pages/index', FOLDERS.get(FIRST_LESSON)!].map((f
 export const buildsAllPages = (): boolean => process.env.SITE_PAGES !== 'first'
 
 /** Whether this build has the page that a file belongs to. The file may be the page's text, one of its figures or its Check. */
-export const isBuilt = (file: string): boolean =>
+export const isInThisBuild = (file: string): boolean =>
   buildsAllPages() || FIRST_FOLDERS.some((folder) => resolve(file).startsWith(folder))

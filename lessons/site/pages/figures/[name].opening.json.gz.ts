@@ -1,7 +1,7 @@
 /** Publishes the recorded opening of each lesson's first figure. */
 
 import { gzipSync } from 'node:zlib'
-import { isBuilt } from '../../build/first-pages.ts'
+import { isInThisBuild } from '../../build/first-pages.ts'
 import { openingStem } from '../../build/simulations/published-opening.ts'
 import { recordedOpening } from '../../build/simulations/results.ts'
 import { figureFileNamed } from '../../features/figures/catalogue.ts'
@@ -10,7 +10,7 @@ import { namesWithOpening } from '../../features/figures/opening/names.ts'
 export const getStaticPaths = (): Promise<readonly object[]> =>
   Promise.all(
     namesWithOpening()
-      .filter((figure) => isBuilt(figureFileNamed(figure)))
+      .filter((figure) => isInThisBuild(figureFileNamed(figure)))
       .map(async (figure) => ({ params: { name: await openingStem(figure) }, props: { figure } })),
   )
 
