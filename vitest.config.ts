@@ -15,7 +15,7 @@ const fromRoot = (path: string): string => fileURLToPath(new URL(path, import.me
  */
 const LONGEST_FILES = [
   /(transcripts|base\/base|failures\/subcommands|subcommands\/init)\.long/,
-  /(pages|cache-operator|seeded-bugs|outlines|soundness|replay|recordings|run-check)\.nightly/,
+  /(start|pages|cache-operator|seeded-bugs|outlines|soundness|replay|recordings|run-check)\.nightly/,
   /(shortcuts\/index|search\/remedies|exhaustive\/reductions)\.nightly/,
   /course\/(0[259]-|1[0-5]-|drill-|figures|grading-cases|project)/,
   /browser\/(figure|readable|promise|phone|lessons|page|project|first-pages)/,
@@ -41,11 +41,14 @@ class LongestFirst extends BaseSequencer {
 
 type Settings = TestProjectInlineConfiguration['test']
 
+/** Each worker starts a browser or a control plane. Vitest runs projects with another number of workers as a group of their own. */
+const TWO_WORKERS = { maxWorkers: 2, sequence: { groupOrder: 1 } }
+
 const SUITE_SETTINGS: Partial<Record<Suite, Settings>> = {
   // Packing builds the project if it is out of date.
   package: { testTimeout: 240_000, hookTimeout: 600_000 },
-  browser: { testTimeout: 240_000, hookTimeout: 120_000, expect: { poll: { timeout: 60_000 } } },
-  remote: { testTimeout: 120_000, hookTimeout: 120_000 },
+  browser: { ...TWO_WORKERS, testTimeout: 240_000, hookTimeout: 120_000, expect: { poll: { timeout: 60_000 } } },
+  remote: { ...TWO_WORKERS, testTimeout: 120_000, hookTimeout: 120_000 },
 }
 
 /** Node loads the engine, also where Vite loads the test. */

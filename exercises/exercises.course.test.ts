@@ -1,7 +1,8 @@
 /** Each chapter has files in tests/course that prove its exercises, and each mistake names its message. */
 import { globSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { expect, test } from 'vitest'
+import { promiseFoldersOf } from '../lessons/site/features/promises/catalogue.ts'
 import { exercisesOf } from '../tests/course/exercise-proofs.ts'
 import { lessonsOf } from '../tests/course/lesson-proofs.ts'
 
@@ -15,9 +16,14 @@ test.each(chaptersOf([...exercisesOf('*'), ...lessonsOf('*')]))('the gate proves
   expect(testFileOf(chapter)).toContain(`proveChapter('${chapter}')`)
 })
 
-test.each(chaptersOf(exercisesOf('*')))('the chapter %s is proved in depth every night', (chapter) => {
-  expect(testFileOf(`${chapter}.nightly`)).toContain(`proveChapterInDepth('${chapter}')`)
-})
+const lessonsWithPromises = promiseFoldersOf('[0-9]*').map((folder) => relative('lessons', join(folder, '../..')))
+
+test.each(chaptersOf([...exercisesOf('*'), ...lessonsWithPromises]))(
+  'the chapter %s is proved in depth every night',
+  (chapter) => {
+    expect(testFileOf(`${chapter}.nightly`)).toContain(`proveChapterInDepth('${chapter}')`)
+  },
+)
 
 test("every mistake of the course names its message, which a teacher's may leave out", () => {
   const files = globSync(join(import.meta.dirname, '*/*/mistakes/*.sh'))

@@ -18,7 +18,6 @@ install_build_tools() {
     echo '::error title=kubefold::Building kubefold needs npm on the PATH. Add actions/setup-node before this step, or set the input "tarball".'
     exit 1
   }
-  # --ignore-scripts skips the build of everything that a check does not need.
   npm ci --include=dev --include=optional --ignore-scripts --loglevel=error
 }
 

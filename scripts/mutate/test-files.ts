@@ -1,7 +1,7 @@
 /** The test files that `npm run test-the-tests` uses without `--tests`. Lessons and exercises would take too long. */
 import { globSync } from 'node:fs'
 import { join, matchesGlob, sep } from 'node:path'
-import { ISOLATED, OWN_ENGINE, TRANSFORMED } from '../../tests/helpers/suites.ts'
+import { ISOLATED, OWN_ENGINE, suiteOf, TRANSFORMED } from '../../tests/helpers/suites.ts'
 
 const CHECKER_TESTS = [
   'engine/check/**/*.test.ts',
@@ -43,8 +43,8 @@ const isInSite = (folder: string): boolean => folder.startsWith(`lessons${sep}`)
 export function defaultTestFiles(folders: readonly string[]): readonly string[] {
   const inEngine = folders.filter((folder) => !isInSite(folder))
   const ofEngine = inEngine.every(isInChecker) ? CHECKER_TESTS : [...ENGINE_TESTS, ...CHECKER_TESTS]
-  const ofSite = folders.filter(isInSite).map((folder) => `${folder.replaceAll(sep, '/')}/**/!(*.course).test.ts`)
+  const ofSite = folders.filter(isInSite).map((folder) => `${folder.replaceAll(sep, '/')}/**/*.test.ts`)
   return [...(inEngine.length > 0 ? ofEngine : []), ...ofSite]
     .flatMap((glob) => globSync(glob).sort())
-    .filter((file) => !UNUSABLE.some((pattern) => matchesGlob(file, pattern)))
+    .filter((file) => suiteOf(file) !== 'course' && !UNUSABLE.some((pattern) => matchesGlob(file, pattern)))
 }

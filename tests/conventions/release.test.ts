@@ -35,7 +35,6 @@ test('it is the latest release in the changelog, and each release says how to up
     .split(/^## /m)
     .slice(1)
     .map((text) => ({ title: text.slice(0, text.indexOf('\n')), text }))
-    .filter(({ title }) => title !== 'Unreleased')
   expect(releases[0]?.title).toBe(manifest.version)
   for (const [index, earlier] of releases.slice(1).entries())
     expect(releases[index]?.text).toContain(`\n### Upgrade from ${earlier.title}\n`)

@@ -8,12 +8,12 @@ import { proveReviewTasks } from './review-proofs.ts'
 export function proveChapter(chapter: string): void {
   for (const lesson of lessonsOf(chapter)) proveLesson(lesson)
   for (const exercise of exercisesOf(chapter)) proveExercise(exercise)
+  proveReviewTasks(chapter)
   provePromises(chapter)
 }
 
-/** Further seeds, alternatives, mistakes, mutants and the review tasks. */
+/** Further seeds, alternatives, mistakes and mutants. */
 export function proveChapterInDepth(chapter: string): void {
   for (const exercise of exercisesOf(chapter)) proveExerciseInDepth(exercise)
-  proveReviewTasks(chapter)
   provePromisesInDepth(chapter)
 }
