@@ -1,4 +1,4 @@
-/** The choice of the advice, with a script in place of the replay. tried-fixes.long.test.ts runs real Checks. */
+/** The choice of the advice, with a script in place of the replay. tried-fixes.nightly.test.ts runs real Checks. */
 import { expect, test } from 'vitest'
 import '../../../parts/index.ts'
 import { adviceText, withoutFixLines } from '../../findings/checks/violation-advice.ts'
