@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadDescriptions } from './descriptions.ts'
+import { stubDescriptions } from '../../tests/helpers/descriptions.ts'
 import { aggregatedDiscovery, apiGroup, apiGroupList, apiResourceList, storageVersionHash } from './discovery.ts'
 import { openapiDocument, openapiIndex } from './openapi.ts'
 import { openapiV2Document } from './openapi-v2.ts'
@@ -74,7 +74,7 @@ test('the OpenAPI v2 document is self-contained and has no v3-only keywords', ()
 })
 
 test('the OpenAPI v3 document has the fieldValidation parameter and field descriptions', () => {
-  loadDescriptions({ texts: { 'apps.v1.DeploymentSpec': { replicas: 'How many.' } } })
+  stubDescriptions({ 'apps.v1.DeploymentSpec': { replicas: 'How many.' } })
   const document = tree(openapiDocument('apps', 'v1'))
   const patch = document.paths!['/apis/apps/v1/namespaces/{namespace}/deployments/{name}']!.patch!
   expect(patch['x-kubernetes-group-version-kind']).toEqual({ group: 'apps', version: 'v1', kind: 'Deployment' })

@@ -1,11 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import {
-  DESCRIPTIONS,
-  descriptionOf,
-  loadDescriptions,
-  loadEmptyDescriptionsIfMissing,
-} from '#engine/api/descriptions.ts'
-import { lazyPart, registerPart } from '#engine/std/part.ts'
+import { descriptionOf } from '#engine/api/descriptions.ts'
+import { stubDescriptions } from '../../../tests/helpers/descriptions.ts'
 import { importFresh } from '../../../tests/helpers/import-fresh.ts'
 import { withBaseUrl } from '../../../tests/helpers/with-base-url.ts'
 
@@ -13,18 +8,10 @@ const { fetchDescriptions } = await withBaseUrl(() => importFresh('./late-texts.
 
 const TYPE = 'apps.v1.DeploymentSpec'
 const TEXTS = { [TYPE]: { replicas: 'How many.' } }
-let original: object
 
-beforeEach(() => {
-  loadEmptyDescriptionsIfMissing()
-  original = lazyPart<object>(DESCRIPTIONS)()
-  loadDescriptions({ texts: { [TYPE]: { replicas: 'An earlier text.' } } })
-})
+beforeEach(() => stubDescriptions({ [TYPE]: { replicas: 'An earlier text.' } }))
 
-afterEach(() => {
-  registerPart(DESCRIPTIONS, original)
-  vi.unstubAllGlobals()
-})
+afterEach(() => vi.unstubAllGlobals())
 
 test('the descriptions are fetched from the base of the site', async () => {
   vi.stubGlobal('fetch', vi.fn().mockResolvedValue(Response.json(TEXTS)))
