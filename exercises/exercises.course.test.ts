@@ -1,8 +1,7 @@
 /** Each chapter has files in tests/course that prove its exercises, and each mistake names its message. */
 import { globSync, readFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { promiseFoldersOf } from '../lessons/site/features/promises/catalogue.ts'
 import { exercisesOf } from '../tests/course/exercise-proofs.ts'
 import { lessonsOf } from '../tests/course/lesson-proofs.ts'
 
@@ -16,7 +15,7 @@ test.each(chaptersOf([...exercisesOf('*'), ...lessonsOf('*')]))('the gate proves
   expect(testFileOf(chapter)).toContain(`proveChapter('${chapter}')`)
 })
 
-const lessonsWithPromises = promiseFoldersOf('[0-9]*').map((folder) => relative('lessons', join(folder, '../..')))
+const lessonsWithPromises = globSync('[0-9]*/*/promises', { cwd: join(import.meta.dirname, '../lessons') }).map(dirname)
 
 test.each(chaptersOf([...exercisesOf('*'), ...lessonsWithPromises]))(
   'the chapter %s is proved in depth every night',
