@@ -27,6 +27,16 @@ const SOURCES = [
   descriptions.output,
 ]
 
+/** A test that builds the site passes on Vitest's values of these variables, with which the site would lack its search. */
+const PRODUCTION = {
+  NODE_ENV: 'production',
+  MODE: undefined,
+  DEV: undefined,
+  PROD: undefined,
+  SSR: undefined,
+  BASE_URL: undefined,
+}
+
 const SETTINGS = `${process.env.SITE_URL ?? ''}${process.env.SITE_BASE ?? ''}`
 
 /** What Astro prints when each phase begins. */
@@ -57,8 +67,7 @@ function astroBuild(folder: string, variables: NodeJS.ProcessEnv, verbose = fals
     build: () =>
       runNode([...ASTRO_BUILD, '--outDir', folder], {
         verbose,
-        // A test that packs the project passes on NODE_ENV=test, with which the site would lack its search.
-        variables: { NODE_ENV: 'production', ...variables },
+        variables: { ...PRODUCTION, ...variables },
         onOutput: (output) => (printed = output),
       }),
   }
