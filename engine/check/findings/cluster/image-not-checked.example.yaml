@@ -1,2 +1,2 @@
 # No example: This finding needs a registry.
-# Tested in: engine/check/rules/images/image-findings.nightly.test.ts
+# Tested in: engine/check/rules/images/image-findings.long.test.ts

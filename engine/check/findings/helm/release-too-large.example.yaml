@@ -1,2 +1,2 @@
 # No example: This finding needs a chart of about a megabyte.
-# Tested in: engine/check/rules/charts/chart-findings.nightly.test.ts
+# Tested in: engine/check/rules/charts/chart-findings.long.test.ts
