@@ -17,7 +17,7 @@ const CHECKER_TESTS = [
 const ENGINE_TESTS = [
   'engine/**/*.test.ts',
   'tests/{world/node-pressure,transcripts/transcripts}{,.long}.test.ts',
-  'tests/replay/{controllers,node,scheduler}{,.long}.test.ts',
+  'tests/replay/{controllers,node,scheduler}{,.long,.nightly}.test.ts',
   'tests/{rules,settings}/*.test.ts',
 ]
 
