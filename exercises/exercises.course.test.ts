@@ -15,7 +15,10 @@ test.each(chaptersOf([...exercisesOf('*'), ...lessonsOf('*')]))('the gate proves
   expect(testFileOf(chapter)).toContain(`proveChapter('${chapter}')`)
 })
 
+/** The site's `promiseFoldersOf` finds them too, but the exercises may import nothing from the site. */
 const lessonsWithPromises = globSync('[0-9]*/*/promises', { cwd: join(import.meta.dirname, '../lessons') }).map(dirname)
+
+test('there are promises', () => expect(lessonsWithPromises.length).toBeGreaterThan(10))
 
 test.each(chaptersOf([...exercisesOf('*'), ...lessonsWithPromises]))(
   'the chapter %s is proved in depth every night',

@@ -27,7 +27,7 @@ const SOURCES = [
   descriptions.output,
 ]
 
-/** A test that builds the site passes on Vitest's values of these variables, with which the site would lack its search. */
+/** Vitest sets these variables, and a build that a test starts would inherit them. With DEV or NODE_ENV=test, the site would lack its search. */
 const PRODUCTION = {
   NODE_ENV: 'production',
   MODE: undefined,

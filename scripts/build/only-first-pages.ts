@@ -28,7 +28,7 @@ export const onlyFirstPages = (): AstroIntegration => ({
       setPrerenderer((prerenderer) => ({
         ...prerenderer,
         async getStaticPaths() {
-          // Astro may add metadata about images, which these pages do not need.
+          // Astro returns either the list of paths, or an object with that list and metadata about images, which these pages do not need.
           const found = await prerenderer.getStaticPaths()
           const paths = Array.isArray(found) ? found : found.paths
           return paths.filter(({ pathname }) => FIRST_PATHS.test(pathname))

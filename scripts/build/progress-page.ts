@@ -17,7 +17,6 @@ function pageWith(title: string, output: string): string {
 <html lang="en">
 <meta name="viewport" content="width=device-width">
 <meta name="color-scheme" content="light dark">
-<link rel="icon" href="data:,">
 <title>${title}</title>
 <body style="font-family: system-ui; max-width: 50rem; margin: 4rem auto; padding: 0 1rem">
 <h1>${title}</h1>
